@@ -26,7 +26,7 @@ record ChildNodeCheck(ConfigurableListableBeanFactory child) {
 
 	void check() {
 		if (OwnBeans.contain(RpcServer.class, this.child) || OwnBeans.contain(ClusterMembership.class, this.child)) {
-			StartupWarnings.of(this.child).run(this::checkParts);
+			StartupWarnings.of(this.child.getBeanProvider(StartupWarnings.class)).run(this::checkParts);
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.rpcnet.client;
 
+import java.util.List;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,7 +35,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
-import io.rpcnet.internal.codec.ApplicationJackson;
+import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
 import io.rpcnet.internal.condition.LazyUnlessSet;
@@ -43,6 +45,7 @@ import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.injection.FallbackBeans;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
 import io.rpcnet.internal.injection.TaggedClients;
@@ -100,14 +103,17 @@ public final class RpcClientAutoConfiguration {
 	@ConditionalOnMissingBean(RpcClientFactory.class)
 	RpcClientFactory rpcClientFactory(NodeConnections connections, ClientRuntime runtime,
 			ObjectProvider<PayloadCodec> codecs, ObjectProvider<RpcClientInterceptor> interceptors,
-			ConfigurableApplicationContext application, ObjectProvider<Regions> regions) {
-		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections,
-				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(application)),
-				runtime.policies().client(), interceptors.orderedStream().toList(), CallObservers.monitor(application),
-				CallObservers.tracer(application), runtime.tokens().get(), regions.getIfAvailable(),
-				application.getBeanFactory());
-		Readiness readiness = new Readiness(factory, new RelayCheck(application.getBeanProvider(RouteTable.class),
-				application instanceof ReactiveWebApplicationContext));
+			ConfigurableApplicationContext application, ObjectProvider<Regions> regions,
+			ObjectProvider<RouteTable> routes, ObjectProvider<StartupWarnings> warnings) {
+		ConfigurableListableBeanFactory beans = application.getBeanFactory();
+		List<PayloadCodec> formats = PayloadCodecs.with(codecs.orderedStream().toList(),
+				ApplicationJacksonFactory.create(beans));
+		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections, formats, runtime.policies().client(),
+				interceptors.orderedStream().toList(), CallObservers.monitor(beans), CallObservers.tracer(beans),
+				runtime.tokens().get(), regions.getIfAvailable(), (contract) -> FallbackBeans.find(contract, beans),
+				StartupWarnings.of(warnings));
+		Readiness readiness = new Readiness(factory,
+				new RelayCheck(routes, application instanceof ReactiveWebApplicationContext));
 		application.addApplicationListener(readiness);
 		StartupWarnings.current().expect(() -> factory.check(readiness.relay()));
 		// The first client may be requested when the event has been published

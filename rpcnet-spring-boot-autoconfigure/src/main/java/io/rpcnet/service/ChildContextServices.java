@@ -48,7 +48,7 @@ record ChildContextServices(ConfigurableApplicationContext child) {
 	}
 
 	private void warn(ConfigurableApplicationContext owner, String problem, String destination) {
-		StartupWarnings warnings = StartupWarnings.of(this.child);
+		StartupWarnings warnings = StartupWarnings.of(this.child.getBeanProvider(StartupWarnings.class));
 		for (String name : ServiceBeans.names(owner.getBeanFactory())) {
 			// Both contexts may scan the same package
 			if (owner != this.child && this.child.containsLocalBean(name)) {

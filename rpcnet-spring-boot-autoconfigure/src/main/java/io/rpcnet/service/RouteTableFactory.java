@@ -14,7 +14,7 @@ import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.RouteForwarder;
-import io.rpcnet.internal.codec.ApplicationJackson;
+import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.export.ControllerFeatures;
@@ -52,7 +52,7 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 		List<ServiceBean> services = ServiceBeans.in(beans);
 		NonServiceBeans.check(beans, services);
 		RouteTable routes = new RouteTable(services,
-				PayloadCodecs.with(codecs.orderedStream().toList(), new ApplicationJackson(beans)), handlers,
+				PayloadCodecs.with(codecs.orderedStream().toList(), ApplicationJacksonFactory.create(beans)), handlers,
 				CallObservers.monitor(beans));
 		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
 		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));

@@ -20,7 +20,6 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
@@ -35,6 +34,7 @@ import io.rpcnet.internal.client.settings.ContractSettings;
 import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.Refreshable;
@@ -65,7 +65,7 @@ public class ProxyCallBenchmark {
 
 	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 			new Refreshable<>(settings()), List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null,
-			new DefaultListableBeanFactory())
+			(type) -> null, StartupWarnings.current())
 		.create(Calls.class);
 
 	@SuppressWarnings("NullAway") // It overlooks that a nested type may be null

@@ -1,34 +1,25 @@
 package io.rpcnet.internal.client;
 
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
-import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ReactiveAdapter;
-import org.springframework.core.ResolvableType;
 import org.springframework.util.PatternMatchUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.ContextView;
 
-import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.client.RpcFallback;
 import io.rpcnet.internal.call.Coroutines;
@@ -57,47 +48,8 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 			"io.github.resilience4j.*.BulkheadFullException", "io.github.resilience4j.*.RequestNotPermitted",
 			"com.alibaba.csp.sentinel.slots.*Exception" };
 
-	/**
-	 * Find the fallback of a contract, without creating it. It may also be declared for
-	 * the interface of an HTTP client that extends the contract.
-	 * @return the fallback, or null if there is none
-	 */
-	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans) {
-		Map<String, Class<?>> found = new TreeMap<>();
-		for (String name : beans.getBeanNamesForType(RpcFallback.class, true, false)) {
-			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? Object.class : contractOf(name, beans);
-			if (type == contract || (contract.isAssignableFrom(type) && !type.isAnnotationPresent(RpcContract.class))) {
-				found.put(name, type);
-			}
-		}
-		if (found.containsValue(contract)) {
-			found.values().retainAll(Set.of(contract));
-		}
-		if (found.size() > 1) {
-			throw new FailureAnalyzedException(
-					"The beans %s are all an RpcFallback of %s.".formatted(found.keySet(), contract.getName()),
-					"Keep one fallback for each contract.");
-		}
-		return found.keySet()
-			.stream()
-			.findFirst()
-			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class),
-					new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), new AtomicInteger()))
-			.orElse(null);
-	}
-
-	private static Class<?> contractOf(String name, ConfigurableListableBeanFactory beans) {
-		return Stream
-			.concat(Stream.of(name, ScopedProxyUtils.getTargetBeanName(name))
-				.filter(beans::containsBeanDefinition)
-				.map((defined) -> beans.getMergedBeanDefinition(defined).getResolvableType()),
-					Stream.of(ResolvableType.forClass(beans.getType(name, false))))
-			.map((type) -> type.as(RpcFallback.class).getGeneric().toClass())
-			.filter((type) -> type != Object.class)
-			.findFirst()
-			.orElseThrow(() -> new FailureAnalyzedException(
-					"The RpcFallback bean '%s' does not name its contract.".formatted(name),
-					"Declare its type with the contract, as in RpcFallback<Stock>."));
+	public ClientFallback(Supplier<RpcFallback<?>> bean) {
+		this(bean, new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), new AtomicInteger());
 	}
 
 	/** Return why a failure causes a fallback, for metrics, or null if it causes none. */

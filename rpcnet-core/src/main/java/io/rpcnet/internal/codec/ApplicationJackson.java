@@ -6,12 +6,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.JacksonModule;
@@ -21,15 +20,12 @@ import tools.jackson.databind.cfg.MapperBuilder;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.time.PatternZone;
 import io.rpcnet.internal.log.StartupWarnings;
-import io.rpcnet.internal.settings.BoundProperties;
-import io.rpcnet.transport.ServerProperties;
 
 /**
  * What an application contributes to the CBOR and JSON formats.
@@ -40,10 +36,11 @@ public final class ApplicationJackson {
 	private static final String[] PAGE_MODULES = { "org.springframework.data.*$PageModule",
 			"org.springframework.cloud.openfeign.*" };
 
-	/** The default of {@code rpcnet.client.max-payload-size}. */
-	static final long DEFAULT_CLIENT_LIMIT = 64L * 1024 * 1024;
+	private final Supplier<ObjectProvider<JsonMapper>> httpMappers;
 
-	private final BeanFactory beans;
+	private final Supplier<ObjectProvider<JacksonModule>> modules;
+
+	private final ObjectProvider<CallMonitor> monitors;
 
 	private final SerializationProperties properties;
 
@@ -59,51 +56,41 @@ public final class ApplicationJackson {
 
 	private final HiddenFields hidden = new HiddenFields(this);
 
-	public ApplicationJackson(BeanFactory beans) {
-		this.beans = beans;
-		this.warnings = StartupWarnings.of(beans);
-		this.properties = beans.getBeanProvider(SerializationProperties.class)
-			.getIfAvailable(() -> new SerializationProperties(null, null));
-		this.pageSizes = PageSizes.of(this.properties.maxPageSize(), beans);
-		this.maxFileBytes = largestPayload(beans);
+	// The suppliers keep the classes of Jackson from loading during startup
+	ApplicationJackson(SerializationProperties properties, PageSizes pageSizes, int maxFileBytes,
+			StartupWarnings warnings, Supplier<ObjectProvider<JsonMapper>> httpMappers,
+			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<CallMonitor> monitors,
+			ObjectProvider<RpcMapperCustomizer> customizers) {
+		this.properties = properties;
+		this.pageSizes = pageSizes;
+		this.maxFileBytes = maxFileBytes;
+		this.warnings = warnings;
+		this.httpMappers = httpMappers;
+		this.modules = modules;
+		this.monitors = monitors;
 		if (appliesViews()) {
-			List<JacksonModule> modules = moduleBeans();
+			List<JacksonModule> added = moduleBeans();
 			ObjectMapper http = httpMapper();
 			boolean inclusion = http != null && http.isEnabled(MapperFeature.DEFAULT_VIEW_INCLUSION);
-			this.customizers.add((builder) -> builder.addModules(modules)
-				.configure(MapperFeature.DEFAULT_VIEW_INCLUSION, inclusion));
+			this.customizers
+				.add((builder) -> builder.addModules(added).configure(MapperFeature.DEFAULT_VIEW_INCLUSION, inclusion));
 		}
 		ZoneId zone = this.properties.timeZone();
 		if (zone != null) {
 			this.customizers.add((builder) -> builder.annotationIntrospector(
 					AnnotationIntrospector.pair(builder.annotationIntrospector(), new PatternZone(zone))));
 		}
-		beans.getBeanProvider(RpcMapperCustomizer.class).orderedStream().forEach(this.customizers::add);
+		this.customizers.addAll(customizers.orderedStream().toList());
 	}
 
 	/** Return an instance that contributes nothing. */
 	public static ApplicationJackson none() {
-		return new ApplicationJackson(new StaticListableBeanFactory());
-	}
-
-	// The receiver's limit is unknown, but applications usually share their limits
-	private static int largestPayload(BeanFactory beans) {
-		ServerProperties server = beans.getBeanProvider(ServerProperties.class).getIfAvailable();
-		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
-		long largest = (server != null) ? server.maxPayloadSize().toBytes() : 0;
-		// A server without clients would otherwise bind their properties only for this
-		if (largest < DEFAULT_CLIENT_LIMIT || environment == null
-				|| BoundProperties.areSet("rpcnet.client", environment)) {
-			for (RpcClientProperties client : beans.getBeanProvider(RpcClientProperties.class)) {
-				largest = Math.max(largest, client.maxPayloadSize().toBytes());
-			}
-		}
-		return (largest > 0) ? (int) Math.min(Integer.MAX_VALUE, largest) : Integer.MAX_VALUE;
+		return ApplicationJacksonFactory.withoutBeans();
 	}
 
 	/** Return the monitors of the application's calls. May block. */
 	CallMonitor monitor() {
-		return CallMonitor.of(this.beans.getBeanProvider(CallMonitor.class).stream().toList());
+		return CallMonitor.of(this.monitors.stream().toList());
 	}
 
 	PageSizes pageSizes() {
@@ -168,7 +155,7 @@ public final class ApplicationJackson {
 
 	/** Return the mapper of the application's controllers, or null. */
 	@Nullable ObjectMapper httpMapper() {
-		return this.beans.getBeanProvider(JsonMapper.class).getIfUnique();
+		return this.httpMappers.get().getIfUnique();
 	}
 
 	/**
@@ -187,7 +174,7 @@ public final class ApplicationJackson {
 	}
 
 	private List<JacksonModule> moduleBeans() {
-		return this.beans.getBeanProvider(JacksonModule.class)
+		return this.modules.get()
 			.orderedStream()
 			.filter((module) -> !PatternMatchUtils.simpleMatch(PAGE_MODULES, module.getClass().getName()))
 			.toList();

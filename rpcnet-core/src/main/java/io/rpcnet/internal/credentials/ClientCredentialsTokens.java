@@ -3,13 +3,9 @@ package io.rpcnet.internal.credentials;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
-import org.springframework.core.ResolvableType;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResponseClient;
@@ -37,22 +33,18 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * applications have the one that Spring Security creates for HTTP, which works only
  * during a request. And any of them would return a rejected token again until it expires.
  *
- * @param beans the beans of the application, which include the registrations
  * @param registration the name of the registration
+ * @param registrations the repository of a servlet application
+ * @param reactiveRegistrations the repository of a reactive application
+ * @param clients the application's blocking client for the token endpoint
+ * @param reactiveClients its reactive client
  */
-public record ClientCredentialsTokens(BeanFactory beans, String registration) implements Supplier<Mono<TokenText>> {
-
-	/**
-	 * Return whether the application has a repository of registrations, without creating
-	 * it.
-	 * @param beans the beans of the application
-	 * @return true if it has one
-	 */
-	public static boolean isAnyIn(ListableBeanFactory beans) {
-		return Stream.of(ClientRegistrationRepository.class, ReactiveClientRegistrationRepository.class)
-			.map((type) -> BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false))
-			.anyMatch((names) -> names.length > 0);
-	}
+public record ClientCredentialsTokens(String registration, ObjectProvider<ClientRegistrationRepository> registrations,
+		ObjectProvider<ReactiveClientRegistrationRepository> reactiveRegistrations,
+		ObjectProvider<OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest>> clients,
+		ObjectProvider<ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest>> reactiveClients)
+		implements
+			Supplier<Mono<TokenText>> {
 
 	/**
 	 * Request a token from the token endpoint.
@@ -71,18 +63,15 @@ public record ClientCredentialsTokens(BeanFactory beans, String registration) im
 	// Without a web server, Boot creates both kinds of repositories, otherwise the one
 	// for its kind of web server
 	private Mono<ClientRegistration> find() {
-		ClientRegistrationRepository known = this.beans.getBeanProvider(ClientRegistrationRepository.class)
-			.getIfAvailable();
+		ClientRegistrationRepository known = this.registrations.getIfAvailable();
 		return (known != null) ? Mono.fromCallable(() -> known.findByRegistrationId(this.registration))
-				: this.beans.getBean(ReactiveClientRegistrationRepository.class)
-					.findByRegistrationId(this.registration);
+				: this.reactiveRegistrations.getObject().findByRegistrationId(this.registration);
 	}
 
 	private Mono<OAuth2AccessTokenResponse> request(OAuth2ClientCredentialsGrantRequest request) {
-		OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> client = client(
-				OAuth2AccessTokenResponseClient.class);
-		ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> reactive = client(
-				ReactiveOAuth2AccessTokenResponseClient.class);
+		OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> client = this.clients.getIfUnique();
+		ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> reactive = this.reactiveClients
+			.getIfUnique();
 		if (client == null && reactive != null) {
 			return reactive.getTokenResponse(request);
 		}
@@ -104,12 +93,6 @@ public record ClientCredentialsTokens(BeanFactory beans, String registration) im
 			.defaultStatusHandler(new OAuth2ErrorResponseErrorHandler())
 			.build());
 		return client;
-	}
-
-	private <T> @Nullable T client(Class<?> type) {
-		return this.beans
-			.<T>getBeanProvider(ResolvableType.forClassWithGenerics(type, OAuth2ClientCredentialsGrantRequest.class))
-			.getIfUnique();
 	}
 
 	private static TokenText text(OAuth2AccessToken token) {

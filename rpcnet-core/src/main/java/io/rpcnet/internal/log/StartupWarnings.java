@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.PatternMatchUtils;
@@ -61,9 +61,10 @@ public final class StartupWarnings {
 		}
 	}
 
-	/** Return the instance of an application. */
-	public static StartupWarnings of(BeanFactory beans) {
-		return beans.containsBean(BEAN) ? beans.getBean(BEAN, StartupWarnings.class) : new StartupWarnings(DEFAULTS);
+	/** Return the instance of an application, or else one that only logs. */
+	public static StartupWarnings of(ObjectProvider<StartupWarnings> application) {
+		StartupWarnings registered = application.getIfAvailable();
+		return (registered != null) ? registered : new StartupWarnings(DEFAULTS);
 	}
 
 	/** Return the instance that is bound to this thread, or else one that only logs. */

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
 import reactor.core.publisher.Flux;
@@ -87,7 +86,9 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private final @Nullable Regions regions;
 
-	private final ConfigurableListableBeanFactory beans;
+	private final Function<Class<?>, @Nullable ClientFallback> fallbacks;
+
+	private final StartupWarnings warnings;
 
 	private final BroadcastWait broadcasts;
 
@@ -105,12 +106,13 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	/**
 	 * Create the factory of an application whose calls may leave its region.
 	 * @param regions the other regions, or null if there is none
-	 * @param beans the beans of the application
+	 * @param fallbacks returns the fallback of a contract, or null if it has none
+	 * @param warnings receives the warnings about contracts
 	 */
 	public ProxyRpcClientFactory(NodeConnections connections, List<PayloadCodec> formats,
 			Refreshable<ClientSettings> settings, List<RpcClientInterceptor> interceptors, CallMonitor monitor,
 			@Nullable CallTracer tracer, ClientTokens tokens, @Nullable Regions regions,
-			ConfigurableListableBeanFactory beans) {
+			Function<Class<?>, @Nullable ClientFallback> fallbacks, StartupWarnings warnings) {
 		this.connections = connections;
 		this.formats = List.copyOf(formats);
 		this.settings = settings.initial();
@@ -120,7 +122,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		this.tracer = tracer;
 		this.tokens = tokens;
 		this.regions = regions;
-		this.beans = beans;
+		this.fallbacks = fallbacks;
+		this.warnings = warnings;
 		this.broadcasts = new BroadcastWait(tracer, !interceptors.isEmpty());
 	}
 
@@ -158,8 +161,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	private Client client(Class<?> contract) {
 		Assert.isTrue(contract.isInterface(), () -> "'contract' must be an interface: " + contract.getName());
-		return this.clients.computeIfAbsent(contract,
-				(type) -> StartupWarnings.of(this.beans).get(() -> prepare(type)));
+		return this.clients.computeIfAbsent(contract, (type) -> this.warnings.get(() -> prepare(type)));
 	}
 
 	private static <T> T proxy(Class<T> contract, Client client) {
@@ -220,7 +222,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			PayloadCodecs.prepareAside(this.formats);
 		}
 		return new Client(type, contract.name(), balancer, new BroadcastNodes(balancer, this.connections), methods,
-				ClientFallback.find(type, this.beans));
+				this.fallbacks.apply(type));
 	}
 
 	private ClientMethod method(ContractMethod method, int version, NodeSelector selector, ContractSettings own,

@@ -6,6 +6,7 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.internal.codec.ApplicationJackson;
+import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
@@ -27,7 +28,7 @@ public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
 	public ContractDescription describe(Contract contract, Class<?> service) {
 		boolean validated = ValidatedMethod.of(contract.methods().get(0), service, this.beans) != null;
 		ApplicationJackson application = contract.isBuiltIn() ? ApplicationJackson.none()
-				: new ApplicationJackson(this.beans);
+				: ApplicationJacksonFactory.create(this.beans);
 		SchemaWriter writer = new SchemaWriter(application.customize(this.mapper),
 				validated ? ValidatorConstraintReader.of(contract.type(), service, this.beans) : ConstraintReader.NONE);
 		ObjectNode description = JsonNodeFactory.instance.objectNode().put("format", ContractDescription.FORMAT);

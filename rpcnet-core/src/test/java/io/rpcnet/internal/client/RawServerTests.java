@@ -21,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -38,6 +37,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.frame.RawPeer;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.Refreshable;
@@ -88,7 +88,8 @@ class RawServerTests {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new Refreshable<>(new ClientSettings(CALL_TIMEOUT, waitForWorker, PayloadCodecs.CBOR,
 						RetryPolicy.DEFAULT, Map.of())),
-				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, (type) -> null,
+				StartupWarnings.current())
 			.create(Contract.class);
 	}
 

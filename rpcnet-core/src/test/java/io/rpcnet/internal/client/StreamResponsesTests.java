@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -35,6 +34,7 @@ import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.Refreshable;
@@ -122,7 +122,8 @@ class StreamResponsesTests {
 		ClientSettings settings = new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
 				Map.of("test.Echo", contract));
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), new Refreshable<>(settings),
-				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, (type) -> null,
+				StartupWarnings.current())
 			.create(Echo.class);
 	}
 

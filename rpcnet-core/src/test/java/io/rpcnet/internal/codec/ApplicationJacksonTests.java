@@ -151,7 +151,7 @@ class ApplicationJacksonTests {
 	@Test
 	void resultIsNotReportedByItsReceiver(CapturedOutput output) {
 		this.beans.addBean("module", new SimpleModule().setMixInAnnotation(Customer.class, WithoutHash.class));
-		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), new ApplicationJackson(this.beans));
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), ApplicationJacksonFactory.create(this.beans));
 		new MethodCodecs(Contract.of(Latest.class).methods().get(0), formats);
 		((DefaultFormat) formats.get(0)).prepare();
 		assertThat(output).doesNotContain("the fields");
@@ -167,7 +167,8 @@ class ApplicationJacksonTests {
 		lazy.registerSingleton("server", binder.bindOrCreate("rpcnet.server", ServerProperties.class));
 		lazy.registerBeanDefinition("client", new RootBeanDefinition(RpcClientProperties.class,
 				() -> binder.bindOrCreate("rpcnet.client", RpcClientProperties.class)));
-		assertThat(DataSize.ofBytes(new ApplicationJackson(lazy).maxFileBytes())).isEqualTo(DataSize.parse(limit));
+		assertThat(DataSize.ofBytes(ApplicationJacksonFactory.create(lazy).maxFileBytes()))
+			.isEqualTo(DataSize.parse(limit));
 		assertThat(lazy.containsSingleton("client")).isEqualTo(bound);
 	}
 
@@ -176,7 +177,7 @@ class ApplicationJacksonTests {
 		assertThat(new Binder(new MapConfigurationPropertySource())
 			.bindOrCreate("rpcnet.client", RpcClientProperties.class)
 			.maxPayloadSize()
-			.toBytes()).isEqualTo(ApplicationJackson.DEFAULT_CLIENT_LIMIT);
+			.toBytes()).isEqualTo(ApplicationJacksonFactory.DEFAULT_CLIENT_LIMIT);
 	}
 
 	private String write(Class<?> contract, String format) {
@@ -187,7 +188,7 @@ class ApplicationJacksonTests {
 
 	private MethodCodec codec(Class<?> contract, String format) {
 		ContractMethod method = Contract.of(contract).methods().get(0);
-		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), new ApplicationJackson(this.beans));
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), ApplicationJacksonFactory.create(this.beans));
 		MethodCodecs codecs = new MethodCodecs(method, formats, new JsonViews(method, contract));
 		((DefaultFormat) formats.get(0)).prepare();
 		return codecs.find(format);

@@ -69,7 +69,7 @@ class FailingChecksTests {
 	private static void startAndCall() {
 		JsonMapper http = JsonMapper.builder().addMixIn(Order.class, OutputArticle.class).build();
 		List<PayloadCodec> formats = PayloadCodecs.with(List.of(),
-				new ApplicationJackson(new StaticListableBeanFactory(Map.of("mapper", http))));
+				ApplicationJacksonFactory.create(new StaticListableBeanFactory(Map.of("mapper", http))));
 		ContractMethod method = Contract.of(Orders.class).methods().get(0);
 		MethodCodecs codecs = new MethodCodecs(method, formats, new JsonViews(method, Orders.class));
 		codecs.check(method);

@@ -26,9 +26,8 @@ class PatternZoneTests {
 	@ValueSource(strings = { "Europe/Berlin", "America/Los_Angeles", "UTC+8" })
 	void zoneAppliesOnlyToPatternsWithoutOne(ZoneId zone) {
 		ValueCodec codec = JacksonPayloadCodec
-			.cbor(List.of(),
-					new ApplicationJackson(new StaticListableBeanFactory(
-							Map.of("properties", new SerializationProperties(null, null, zone)))))
+			.cbor(List.of(), ApplicationJacksonFactory.create(
+					new StaticListableBeanFactory(Map.of("properties", new SerializationProperties(null, null, zone)))))
 			.value(Dates.class);
 		Date day = Date.from(LocalDate.of(1995, 3, 17).atStartOfDay(zone).toInstant());
 		Dates dates = new Dates(day, List.of(day), new Date(0), day, java.sql.Date.valueOf("1995-03-17"));

@@ -27,7 +27,8 @@ record CollectionCandidates(AutowireCandidateResolver delegate,
 	public boolean isAutowireCandidate(BeanDefinitionHolder bean, DependencyDescriptor descriptor) {
 		boolean omitted = ImportedContract.isClientBean(bean.getBeanName())
 				&& ELEMENT_DESCRIPTORS.contains(descriptor.getClass().getSimpleName())
-				&& !CompetingBeans.of(ImportedContract.ofClientBean(bean.getBeanName(), this.beans), this.beans)
+				&& !CompetingBeans
+					.of(ImportedContract.ofClientBean(bean.getBeanName(), this.beans.getBeanClassLoader()), this.beans)
 					.isEmpty();
 		return !omitted && this.delegate.isAutowireCandidate(bean, descriptor);
 	}

@@ -47,7 +47,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 	public CompetingBeans(List<String> injectedByType, ConfigurableListableBeanFactory beans) {
 		this.injectedByType = injectedByType;
 		this.beans = beans;
-		this.protocols = ContractProtocols.read(beans);
+		this.protocols = ContractProtocols.read(InjectionPointScanner.environment(beans));
 		this.protocolSwitch = new ProtocolSwitch(beans, this.protocols);
 	}
 

@@ -5,14 +5,12 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.RpcContract;
@@ -33,8 +31,7 @@ import io.rpcnet.internal.settings.WrittenProperties;
 record ContractProtocols(Map<String, Protocol> contracts) {
 
 	// Binds no other property, because their placeholders may not be resolvable yet
-	static ContractProtocols read(BeanFactory beans) {
-		Environment environment = environment(beans);
+	static ContractProtocols read(Environment environment) {
 		Map<String, Protocol> contracts = new HashMap<>();
 		if (BoundProperties.areSet(ContractSettingsReader.CONTRACTS, environment)) {
 			ConfigurationPropertyName parent = ConfigurationPropertyName.of(ContractSettingsReader.CONTRACTS);
@@ -49,10 +46,6 @@ record ContractProtocols(Map<String, Protocol> contracts) {
 				});
 		}
 		return new ContractProtocols(contracts);
-	}
-
-	static Environment environment(BeanFactory beans) {
-		return beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
 	}
 
 	static String key(Class<?> contract) {

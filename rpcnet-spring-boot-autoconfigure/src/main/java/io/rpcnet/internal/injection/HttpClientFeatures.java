@@ -25,7 +25,6 @@ import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.client.RpcClientProperties.Discovery;
 import io.rpcnet.cluster.ClusterMembership;
-import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.settings.ContractSettings;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
@@ -74,7 +73,7 @@ public final class HttpClientFeatures {
 	}
 
 	private String text(MergedAnnotation<?> feign, String attribute) {
-		return ContractProtocols.environment(this.beans).resolvePlaceholders(feign.getString(attribute));
+		return InjectionPointScanner.environment(this.beans).resolvePlaceholders(feign.getString(attribute));
 	}
 
 	void check(String bean, Class<?> client, Class<?> contract) {
@@ -141,12 +140,12 @@ public final class HttpClientFeatures {
 
 	private boolean isSet(String property) {
 		ConfigurationPropertyName name = ConfigurationPropertyName.adapt(property, '.');
-		return WrittenProperties.sources(ContractProtocols.environment(this.beans))
+		return WrittenProperties.sources(InjectionPointScanner.environment(this.beans))
 			.anyMatch((source) -> source.stream().anyMatch((each) -> name.equals(each) || name.isAncestorOf(each)));
 	}
 
 	private void checkFeignBeans(MergedAnnotation<?> feign, ContractSettings own, Class<?> contract) {
-		if (ClientFallback.find(contract, this.beans) == null) {
+		if (FallbackBeans.find(contract, this.beans) == null) {
 			Stream.of("fallback", "fallbackFactory")
 				.filter(feign::hasNonDefaultValue)
 				.forEach((attribute) -> StartupWarning.FEIGN_FALLBACK.reportFor(Contract.nameOf(contract), logger,

@@ -1,6 +1,6 @@
 package io.rpcnet.internal.injection;
 
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.Contract;
@@ -28,8 +28,8 @@ public record ImportedContract(Class<?> type) {
 		return name.startsWith(CLIENT);
 	}
 
-	static Class<?> ofClientBean(String name, ConfigurableBeanFactory beans) {
-		return ClassUtils.resolveClassName(name.substring(CLIENT.length()), beans.getBeanClassLoader());
+	static Class<?> ofClientBean(String name, @Nullable ClassLoader loader) {
+		return ClassUtils.resolveClassName(name.substring(CLIENT.length()), loader);
 	}
 
 	public Contract read() {

@@ -74,7 +74,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFacto
 		RpcClientFactory factory = RpcClientFactoryBean.require(this.beans.getBeanProvider(RpcClientFactory.class),
 				contract);
 		if (factory instanceof ProxyRpcClientFactory ours) {
-			return this.taggedClients.get(ours, contract, tags, this.beans);
+			return this.taggedClients.get(contract, tags, () -> postProcess(ours.create(contract, tags), contract));
 		}
 		if (tags.isEmpty()) {
 			return factory.create(contract);
@@ -83,6 +83,13 @@ public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFacto
 				"@RpcClient at %s has tags, which the RpcClientFactory of this application, %s, does not support."
 					.formatted(this.point, factory.getClass().getName()),
 				"Remove the tags, or the RpcClientFactory bean.");
+	}
+
+	// As Spring does for the object of a FactoryBean. initializeBean would also invoke
+	// lifecycle methods, which are remote calls on a client
+	@SuppressWarnings("deprecation")
+	private Object postProcess(Object client, Class<?> contract) {
+		return this.beans.applyBeanPostProcessorsAfterInitialization(client, ImportedContract.clientBeanName(contract));
 	}
 
 	private Map<String, String> tags() {

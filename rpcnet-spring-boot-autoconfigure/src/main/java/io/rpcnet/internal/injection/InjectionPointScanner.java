@@ -34,6 +34,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.client.RpcClient;
@@ -83,7 +84,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	// Most applications do not need this bean
 	private static void registerCompetition(List<Class<?>> imported, BeanDefinitionRegistry registry,
 			ConfigurableListableBeanFactory beans) {
-		ContractProtocols protocols = ContractProtocols.read(beans);
+		ContractProtocols protocols = ContractProtocols.read(environment(beans));
 		Set<Class<?>> byType = new LinkedHashSet<>(imported);
 		if (protocols.areSet()) {
 			Stream.of(beans.getBeanNamesForType(Object.class, true, false))
@@ -193,6 +194,10 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
 			ConfigurableListableBeanFactory beans) {
 		return null;
+	}
+
+	static Environment environment(BeanFactory beans) {
+		return beans.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME, Environment.class);
 	}
 
 }

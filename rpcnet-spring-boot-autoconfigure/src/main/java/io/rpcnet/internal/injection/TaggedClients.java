@@ -5,16 +5,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
-import org.springframework.beans.factory.config.AutowireCapableBeanFactory;
 import org.springframework.cache.interceptor.CacheInterceptor;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 
 /**
  * Holds one client for each contract and set of tags. These clients are not beans, but
@@ -30,18 +29,13 @@ public final class TaggedClients {
 	private final Map<Key, Object> clients = new ConcurrentHashMap<>();
 
 	// Not computeIfAbsent: post-processors create aspects, which may inject clients
-	@SuppressWarnings("deprecation")
-	Object get(ProxyRpcClientFactory factory, Class<?> contract, Map<String, String> tags,
-			AutowireCapableBeanFactory beans) {
+	Object get(Class<?> contract, Map<String, String> tags, Supplier<Object> factory) {
 		Key key = new Key(contract, Map.copyOf(tags));
 		Object known = this.clients.get(key);
 		if (known != null) {
 			return known;
 		}
-		// As Spring does for the object of a FactoryBean. initializeBean would also
-		// invoke lifecycle methods, which are remote calls on a client
-		Object created = beans.applyBeanPostProcessorsAfterInitialization(factory.create(contract, tags),
-				ImportedContract.clientBeanName(contract));
+		Object created = factory.get();
 		return Objects.requireNonNullElse(this.clients.putIfAbsent(key, created), created);
 	}
 

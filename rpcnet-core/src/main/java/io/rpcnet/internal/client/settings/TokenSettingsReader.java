@@ -13,9 +13,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.ResolvableType;
+import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResponseClient;
+import org.springframework.security.oauth2.client.endpoint.OAuth2ClientCredentialsGrantRequest;
+import org.springframework.security.oauth2.client.endpoint.ReactiveOAuth2AccessTokenResponseClient;
+import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
+import org.springframework.security.oauth2.client.registration.ReactiveClientRegistrationRepository;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
 
@@ -173,7 +181,7 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 					"'%s' is set, but the library that it requires is not on the classpath.".formatted(key),
 					"Add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client.");
 		}
-		if (!ClientCredentialsTokens.isAnyIn(this.beans)) {
+		if (!hasBean(ClientRegistrationRepository.class) && !hasBean(ReactiveClientRegistrationRepository.class)) {
 			throw new FailureAnalyzedException(
 					"'%s' is '%s', but no OAuth 2 client is registered.".formatted(key, name),
 					"Set 'spring.security.oauth2.client.registration.%s.client-id' and the related properties, and "
@@ -181,7 +189,19 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 							+ "add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client, "
 							+ "or declare a ClientRegistrationRepository.");
 		}
-		return new ClientCredentialsTokens(this.beans, name);
+		return new ClientCredentialsTokens(name, this.beans.getBeanProvider(ClientRegistrationRepository.class),
+				this.beans.getBeanProvider(ReactiveClientRegistrationRepository.class),
+				tokenClients(OAuth2AccessTokenResponseClient.class),
+				tokenClients(ReactiveOAuth2AccessTokenResponseClient.class));
+	}
+
+	private boolean hasBean(Class<?> type) {
+		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type, true, false).length > 0;
+	}
+
+	private <T> ObjectProvider<T> tokenClients(Class<?> type) {
+		return this.beans
+			.getBeanProvider(ResolvableType.forClassWithGenerics(type, OAuth2ClientCredentialsGrantRequest.class));
 	}
 
 	private TokenSource provider(String bean, String key) {

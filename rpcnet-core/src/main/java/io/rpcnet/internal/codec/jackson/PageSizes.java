@@ -1,7 +1,7 @@
 package io.rpcnet.internal.codec.jackson;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
 import org.springframework.data.web.PageableHandlerMethodArgumentResolver;
 import org.springframework.data.web.config.PageableHandlerMethodArgumentResolverCustomizer;
@@ -23,31 +23,40 @@ public record PageSizes(int standard, int max) {
 	/** As in Spring Data's web support. */
 	static final PageSizes DEFAULT = new PageSizes(20, 2000);
 
-	public static PageSizes of(@Nullable Integer ownMax, BeanFactory beans) {
-		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
-		PageSizes sizes = (environment != null)
+	/** Return the sizes that the properties of Spring Data set. */
+	public static PageSizes of(@Nullable Environment environment) {
+		return (environment != null)
 				? new PageSizes(
 						environment.getProperty("spring.data.web.pageable.default-page-size", Integer.class,
 								DEFAULT.standard),
 						environment.getProperty("spring.data.web.pageable.max-page-size", Integer.class, DEFAULT.max))
 				: DEFAULT;
-		if (SPRING_DATA_PRESENT
+	}
+
+	/** Return whether the classes that {@link #customizedBy} needs are present. */
+	public static boolean areCustomizable() {
+		return SPRING_DATA_PRESENT
 				&& ClassUtils.isPresent("org.springframework.web.method.support.HandlerMethodArgumentResolver",
-						PageSizes.class.getClassLoader())) {
-			sizes = new Resolver().customize(sizes, beans);
-		}
-		int max = (ownMax != null) ? PropertyChecks.positive(ownMax, "rpcnet.serialization.max-page-size") : sizes.max;
-		return new PageSizes(Math.min(sizes.standard, max), max);
+						PageSizes.class.getClassLoader());
+	}
+
+	public PageSizes customizedBy(ObjectProvider<PageableHandlerMethodArgumentResolverCustomizer> customizers) {
+		return new Resolver().customize(this, customizers);
+	}
+
+	/** Apply the limit for RPC calls, or else that of controllers. */
+	public PageSizes limitedTo(@Nullable Integer ownMax) {
+		int max = (ownMax != null) ? PropertyChecks.positive(ownMax, "rpcnet.serialization.max-page-size") : this.max;
+		return new PageSizes(Math.min(this.standard, max), max);
 	}
 
 	/** Reveals the limit that the application's customizers set for controllers. */
 	private static final class Resolver extends PageableHandlerMethodArgumentResolver {
 
-		private PageSizes customize(PageSizes sizes, BeanFactory beans) {
+		private PageSizes customize(PageSizes sizes,
+				ObjectProvider<PageableHandlerMethodArgumentResolverCustomizer> customizers) {
 			setMaxPageSize(sizes.max);
-			beans.getBeanProvider(PageableHandlerMethodArgumentResolverCustomizer.class)
-				.orderedStream()
-				.forEach((customizer) -> customizer.customize(this));
+			customizers.orderedStream().forEach((customizer) -> customizer.customize(this));
 			return new PageSizes(sizes.standard, getMaxPageSize());
 		}
 

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -55,6 +54,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.Refreshable;
@@ -275,7 +275,7 @@ class RetryTests {
 		CallMonitor monitor = (side, service, method, interaction) -> new Reasons();
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new Refreshable<>(new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, policy, Map.of())), List.of(),
-				monitor, null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+				monitor, null, ClientTokens.NONE, null, (type) -> null, StartupWarnings.current())
 			.create(Contract.class);
 	}
 

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -35,6 +34,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.Refreshable;
@@ -94,7 +94,7 @@ class ReplacedConnectionTests {
 		this.membership.join(FixedMembership.node("worker", address, Map.of(), "test.Aging"));
 		Contract remote = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new Refreshable<>(settings), List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null,
-				new DefaultListableBeanFactory())
+				(type) -> null, StartupWarnings.current())
 			.create(Contract.class);
 		Awaitility.await().atMost(SOON).until(() -> this.connections.all().get(0).connected());
 		return remote;

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -64,6 +63,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.frame.RawPeer;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 import io.rpcnet.internal.settings.Refreshable;
@@ -133,7 +133,8 @@ class NodeConnectionTests {
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
 				new Refreshable<>(
 						new ClientSettings(SOON, waitForWorker, PayloadCodecs.CBOR, RetryPolicy.DEFAULT, Map.of())),
-				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, new DefaultListableBeanFactory())
+				List.of(), CallMonitor.of(List.of()), null, ClientTokens.NONE, null, (type) -> null,
+				StartupWarnings.current())
 			.create(Contract.class);
 	}
 

@@ -1,0 +1,68 @@
+package io.rpcnet.internal.injection;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.ResolvableType;
+
+import io.rpcnet.RpcContract;
+import io.rpcnet.client.RpcFallback;
+import io.rpcnet.internal.client.ClientFallback;
+
+/**
+ * Finds the {@link RpcFallback} beans of contracts.
+ */
+public final class FallbackBeans {
+
+	private FallbackBeans() {
+	}
+
+	/**
+	 * Find the fallback of a contract, without creating it. It may also be declared for
+	 * the interface of an HTTP client that extends the contract.
+	 * @return the fallback, or null if there is none
+	 */
+	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans) {
+		Map<String, Class<?>> found = new TreeMap<>();
+		for (String name : beans.getBeanNamesForType(RpcFallback.class, true, false)) {
+			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? Object.class : contractOf(name, beans);
+			if (type == contract || (contract.isAssignableFrom(type) && !type.isAnnotationPresent(RpcContract.class))) {
+				found.put(name, type);
+			}
+		}
+		if (found.containsValue(contract)) {
+			found.values().retainAll(Set.of(contract));
+		}
+		if (found.size() > 1) {
+			throw new FailureAnalyzedException(
+					"The beans %s are all an RpcFallback of %s.".formatted(found.keySet(), contract.getName()),
+					"Keep one fallback for each contract.");
+		}
+		return found.keySet()
+			.stream()
+			.findFirst()
+			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class)))
+			.orElse(null);
+	}
+
+	private static Class<?> contractOf(String name, ConfigurableListableBeanFactory beans) {
+		return Stream
+			.concat(Stream.of(name, ScopedProxyUtils.getTargetBeanName(name))
+				.filter(beans::containsBeanDefinition)
+				.map((defined) -> beans.getMergedBeanDefinition(defined).getResolvableType()),
+					Stream.of(ResolvableType.forClass(beans.getType(name, false))))
+			.map((type) -> type.as(RpcFallback.class).getGeneric().toClass())
+			.filter((type) -> type != Object.class)
+			.findFirst()
+			.orElseThrow(() -> new FailureAnalyzedException(
+					"The RpcFallback bean '%s' does not name its contract.".formatted(name),
+					"Declare its type with the contract, as in RpcFallback<Stock>."));
+	}
+
+}
