@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Set;
 
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.interceptor.RuleBasedTransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
@@ -27,10 +27,9 @@ record CommittedErrors(TransactionAttributeSource source) {
 	private static final Set<Integer> BEGINNING = Set.of(TransactionDefinition.PROPAGATION_REQUIRED,
 			TransactionDefinition.PROPAGATION_REQUIRES_NEW, TransactionDefinition.PROPAGATION_NESTED);
 
-	static void check(RouteTable routes, BeanFactory beans) {
-		beans.getBeanProvider(TransactionAttributeSource.class)
-			.forEach((source) -> routes.contracts()
-				.forEach((contract) -> new CommittedErrors(source).check(contract, routes.serviceType(contract))));
+	static void check(RouteTable routes, ObjectProvider<TransactionAttributeSource> sources) {
+		sources.forEach((source) -> routes.contracts()
+			.forEach((contract) -> new CommittedErrors(source).check(contract, routes.serviceType(contract))));
 	}
 
 	private void check(Contract contract, Class<?> service) {

@@ -3,13 +3,13 @@ package io.rpcnet.service;
 import java.lang.reflect.AnnotatedElement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
@@ -20,14 +20,14 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.HandlerScope;
-import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * Reads {@code rpcnet.server.handlers.open-entity-manager}.
  *
- * @param beans the beans of the application
+ * @param openInView whether controllers have an open entity manager
+ * @param entityManager creates the scope, or returns null without a unique factory
  */
-record HandlerScopeReader(ListableBeanFactory beans) {
+record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> entityManager) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
 
@@ -35,20 +35,17 @@ record HandlerScopeReader(ListableBeanFactory beans) {
 
 	private static final String ENTITY = "jakarta.persistence.Entity";
 
-	private static final String IN_VIEW = "org.springframework.orm.jpa.support.OpenEntityManagerInView";
-
 	/** Return the scope of blocking handlers, or null if they have none. */
 	@Nullable HandlerScope read(HandlerProperties properties, List<Contract> contracts) {
 		Boolean open = properties.openEntityManager();
 		List<ContractMethod> methods = contracts.stream().flatMap((contract) -> contract.methods().stream()).toList();
-		if (open == null && OptionalBeans.exist(this.beans, IN_VIEW + "Interceptor", IN_VIEW + "Filter")) {
+		if (open == null && this.openInView) {
 			warnAboutEntities(methods);
 		}
 		if (open == null || !open) {
 			return null;
 		}
-		HandlerScope scope = OptionalBeans.exist(this.beans, "org.springframework.orm.jpa.EntityManagerFactoryInfo")
-				? OpenEntityManager.in(this.beans) : null;
+		HandlerScope scope = this.entityManager.get();
 		if (scope == null) {
 			throw new InvalidConfigurationPropertyValueException(PROPERTY, true,
 					"It needs a single or primary EntityManagerFactory bean, as from spring-boot-starter-data-jpa.");

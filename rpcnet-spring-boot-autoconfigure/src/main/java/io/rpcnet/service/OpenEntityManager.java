@@ -3,7 +3,7 @@ package io.rpcnet.service;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -18,8 +18,8 @@ import io.rpcnet.internal.server.HandlerScope;
  */
 record OpenEntityManager(EntityManagerFactory factory) implements HandlerScope {
 
-	static @Nullable HandlerScope in(BeanFactory beans) {
-		EntityManagerFactory factory = beans.getBeanProvider(EntityManagerFactory.class).getIfUnique();
+	static @Nullable HandlerScope of(ObjectProvider<EntityManagerFactory> factories) {
+		EntityManagerFactory factory = factories.getIfUnique();
 		return (factory != null) ? new OpenEntityManager(factory) : null;
 	}
 

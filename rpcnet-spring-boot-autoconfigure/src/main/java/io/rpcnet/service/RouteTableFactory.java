@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.unit.DataSize;
 import reactor.core.scheduler.Scheduler;
@@ -27,7 +29,13 @@ import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeService;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.schema.ContractSchemas;
+import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.server.pool.HandlerSchedulers;
+import io.rpcnet.internal.server.route.ArgumentChecksFactory;
+import io.rpcnet.internal.server.route.HandlerSettings;
+import io.rpcnet.internal.server.route.InterruptPolicy;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.transport.ServerProperties;
 
@@ -43,7 +51,8 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 	 * Create the routes, and report the features of services that would not work.
 	 * @param handlers the scheduler of blocking handlers
 	 */
-	RouteTable create(ServerProperties server, ObjectProvider<PayloadCodec> codecs, Scheduler handlers) {
+	RouteTable create(ServerProperties server, HandlerProperties properties, ObjectProvider<PayloadCodec> codecs,
+			Scheduler handlers) {
 		ConfigurableListableBeanFactory beans = this.application.getBeanFactory();
 		// The switch also turns off the background initialization of Spring Boot
 		if (server.ssl().enabled() && !Boolean.getBoolean("spring.backgroundpreinitializer.ignore")) {
@@ -54,19 +63,32 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 		RouteTable routes = new RouteTable(services,
 				PayloadCodecs.with(codecs.orderedStream().toList(), ApplicationJacksonFactory.create(beans)), handlers,
 				CallObservers.monitor(beans));
+		checkControllerFeatures(services, routes, server, beans);
+		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
+			CommittedErrors.check(routes, beans.getBeanProvider(TransactionAttributeSource.class));
+		}
+		addBuiltInServices(routes, beans);
+		beans.getBeanProvider(AccessRules.class).ifAvailable(routes::protect);
+		new ArgumentChecksFactory(beans).install(routes, properties);
+		configureHandlers(routes, properties, HandlerSchedulers.isVirtual(handlers));
+		return routes;
+	}
+
+	private void checkControllerFeatures(List<ServiceBean> services, RouteTable routes, ServerProperties server,
+			ListableBeanFactory beans) {
 		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
 		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
 		routes.contracts()
 			.forEach((contract) -> ControllerFeatures.checkFileSize(contract,
 					(name) -> Binder.get(this.application.getEnvironment()).bind(name, DataSize.class).orElse(null),
 					server.maxPayloadSize()));
-		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
-			CommittedErrors.check(routes, beans);
-		}
-		addBuiltInServices(routes, beans);
-		new RoutePolicies(beans.getBean(HandlerProperties.class), this.application.getEnvironment(), beans)
-			.applyTo(routes, handlers);
-		return routes;
+	}
+
+	private void configureHandlers(RouteTable routes, HandlerProperties properties, boolean virtual) {
+		HandlerSettings settings = HandlerSettings.read(this.application.getEnvironment(), routes);
+		String database = OptionalBeans.findName(this.application.getBeanFactory(), InterruptPolicy.DATABASE_TYPES);
+		InterruptPolicy interrupts = InterruptPolicy.read(properties, settings, database, routes, virtual);
+		routes.apply(interrupts, settings, properties.earlyRejection());
 	}
 
 	private void addBuiltInServices(RouteTable routes, BeanFactory beans) {

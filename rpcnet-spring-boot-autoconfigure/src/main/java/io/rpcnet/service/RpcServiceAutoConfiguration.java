@@ -1,6 +1,7 @@
 package io.rpcnet.service;
 
-import org.springframework.beans.factory.BeanFactory;
+import java.util.List;
+
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -15,27 +16,19 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import reactor.core.scheduler.Scheduler;
 
-import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
-import io.rpcnet.internal.call.DroppedOneWayCalls;
-import io.rpcnet.internal.call.RouteForwarder;
-import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
-import io.rpcnet.internal.lifecycle.Lazy;
-import io.rpcnet.internal.observability.CallObservers;
+import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
-import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.server.CallLocalReceiver;
-import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.FailureMapper;
-import io.rpcnet.internal.server.LabelSource;
 import io.rpcnet.internal.server.RpcConnectionAcceptor;
 import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.limit.InFlightCalls;
@@ -43,6 +36,7 @@ import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.RoutedServices;
+import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.transport.RpcServer;
@@ -76,13 +70,15 @@ public final class RpcServiceAutoConfiguration {
 
 	@Bean
 	RouteTable rpcRouteTable(ConfigurableApplicationContext application, ServerProperties server,
-			ObjectProvider<PayloadCodec> codecs, @Qualifier("rpcHandlerScheduler") Scheduler handlers) {
-		return new RouteTableFactory(application).create(server, codecs, handlers);
+			HandlerProperties properties, ObjectProvider<PayloadCodec> codecs,
+			@Qualifier("rpcHandlerScheduler") Scheduler handlers) {
+		return new RouteTableFactory(application).create(server, properties, codecs, handlers);
 	}
 
 	@Bean
 	ServiceChecks rpcServiceChecks(RouteTable routes, ConfigurableListableBeanFactory beans) {
-		return new ServiceChecks(routes, beans);
+		return new ServiceChecks(routes,
+				new RetryableContracts(routes.contracts(), (processor) -> OptionalBeans.exist(beans, processor)));
 	}
 
 	@Bean
@@ -93,27 +89,12 @@ public final class RpcServiceAutoConfiguration {
 	@Bean
 	ServerRuntime rpcServerRuntime(RouteTable routes, HandlerProperties handlers,
 			ObjectProvider<RpcServerInterceptor> interceptors, ObjectProvider<RpcExceptionMapper> mappers,
-			ObjectProvider<RejectedCallListener> rejections, NodeProperties node,
+			ObjectProvider<RejectedCallListener> rejections, NodeProperties node, CallLocals locals,
 			ConfigurableApplicationContext application) {
-		ConfigurableListableBeanFactory beans = application.getBeanFactory();
-		RoutePolicies policies = new RoutePolicies(handlers, application.getEnvironment(), beans);
-		return new ServerRuntime(routes,
-				CallLocalReceiver.before(interceptors.orderedStream(), beans.getBean(CallLocals.class)),
-				new FailureMapper(mappers.orderedStream().toList(), application), CallObservers.tracer(beans),
-				policies.gate(), CallerContexts.in(beans), rejections.orderedStream().toList(),
-				beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node, beans), new Callers(),
-				new DroppedOneWayCalls(Side.SERVER, routes.monitor()),
-				new HandlerScopeReader(beans).read(handlers, routes.contracts()));
-	}
-
-	// Membership is looked up on first use, because it depends on the listener, and only
-	// once, because each HTTP request needs the label
-	private static LabelSource label(NodeProperties node, BeanFactory beans) {
-		Lazy<LabelSource> source = new Lazy<>(() -> {
-			ClusterMembership membership = beans.getBeanProvider(ClusterMembership.class).getIfAvailable();
-			return (membership != null) ? () -> membership.self().label() : node::label;
-		});
-		return () -> source.get().label();
+		List<RpcServerInterceptor> chain = CallLocalReceiver.before(interceptors.orderedStream(), locals);
+		FailureMapper failures = new FailureMapper(mappers.orderedStream().toList(), application);
+		return new ServerRuntimeFactory(routes, application.getEnvironment(), application.getBeanFactory())
+			.create(handlers, node, chain, failures, rejections);
 	}
 
 	@Bean

@@ -1,7 +1,6 @@
 package io.rpcnet.service;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
@@ -13,16 +12,14 @@ import io.rpcnet.internal.server.route.RouteTable;
  * Runs the checks of exported contracts that need all beans, or that load Jackson.
  *
  * @param routes the exported contracts
- * @param beans the beans of the application
+ * @param retries checks their {@code @Retryable} annotations
  */
-record ServiceChecks(RouteTable routes, ConfigurableListableBeanFactory beans)
-		implements
-			SmartInitializingSingleton,
-			ApplicationListener<ApplicationReadyEvent> {
+record ServiceChecks(RouteTable routes,
+		RetryableContracts retries) implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		new RetryableContracts(this.routes.contracts(), this.beans).check();
+		this.retries.check();
 		new UnannotatedExceptions(this.routes.contracts()).check();
 	}
 

@@ -6,15 +6,12 @@ import java.util.stream.Stream;
 
 import jakarta.validation.Valid;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.annotation.Validated;
 import org.springframework.validation.annotation.ValidationAnnotationUtils;
-
-import io.rpcnet.service.HandlerProperties;
 
 /**
  * A method whose arguments are validated.
@@ -34,10 +31,11 @@ public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nulla
 
 	/**
 	 * Return how a method is validated, or null if its service is not.
+	 * @param byDefault whether a service without {@code @Validated} is validated
 	 */
-	public static @Nullable ValidatedMethod of(ContractMethod method, Class<?> service, BeanFactory beans) {
+	public static @Nullable ValidatedMethod of(ContractMethod method, Class<?> service, boolean byDefault) {
 		Validated ofService = AnnotatedElementUtils.findMergedAnnotation(service, Validated.class);
-		if (!VALIDATION_PRESENT || (ofService == null && !isEnabled(beans))) {
+		if (!VALIDATION_PRESENT || (ofService == null && !byDefault)) {
 			return null;
 		}
 		AnnotatedMethod handler = new AnnotatedMethod(method.handler(service));
@@ -48,13 +46,6 @@ public record ValidatedMethod(Method handler, Class<?>[] groups, Class<?> @Nulla
 		return new ValidatedMethod(handler.getMethod(), groups,
 				(stream != null) ? itemGroups(handler.getMethodParameters()[stream.position()], groups) : null,
 				ofService != null);
-	}
-
-	/**
-	 * Return whether arguments are validated without {@code @Validated} on the service.
-	 */
-	public static boolean isEnabled(BeanFactory beans) {
-		return beans.getBeanProvider(HandlerProperties.class).stream().allMatch(HandlerProperties::validateArguments);
 	}
 
 	private static Class<?> @Nullable [] itemGroups(MethodParameter stream, Class<?>[] ofMethod) {

@@ -6,7 +6,6 @@ import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
 import jakarta.validation.ValidatorFactory;
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
@@ -19,8 +18,7 @@ public final class Validators {
 	}
 
 	/** Return the primary validator, or else the first one, or null if there is none. */
-	public static @Nullable Validator find(BeanFactory beans) {
-		ObjectProvider<Validator> validators = beans.getBeanProvider(Validator.class);
+	public static @Nullable Validator find(ObjectProvider<Validator> validators) {
 		return Stream.concat(Stream.ofNullable(validators.getIfUnique()), validators.orderedStream())
 			.filter(Validators::hasProvider)
 			.findFirst()

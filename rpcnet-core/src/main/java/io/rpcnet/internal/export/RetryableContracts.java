@@ -3,25 +3,25 @@ package io.rpcnet.internal.export;
 import java.lang.reflect.AnnotatedElement;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * Warns about {@code @Retryable} in an exported contract. Spring applies it to the
  * service as well as to the clients, so that the attempts multiply.
  *
  * @param contracts the exported contracts
- * @param beans the beans of the application
+ * @param enabled tests whether the application has enabled a retry processor, by its
+ * class name
  */
-public record RetryableContracts(List<Contract> contracts, ConfigurableListableBeanFactory beans) {
+public record RetryableContracts(List<Contract> contracts, Predicate<String> enabled) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RetryableContracts.class);
 
@@ -46,7 +46,7 @@ public record RetryableContracts(List<Contract> contracts, ConfigurableListableB
 				.filter((method) -> has(contract.type(), annotation) || has(method.javaMethod(), annotation))
 				.map(ContractMethod::route)
 				.toList();
-			if (!routes.isEmpty() && OptionalBeans.exist(this.beans, processor)) {
+			if (!routes.isEmpty() && this.enabled.test(processor)) {
 				StartupWarning.MULTIPLIED_RETRIES.reportFor(contract.name(), logger,
 						"@Retryable in the contract of {} applies to the service as well as to its clients, so "
 								+ "the handler is retried within each retry of a caller. Move @Retryable to the method that "

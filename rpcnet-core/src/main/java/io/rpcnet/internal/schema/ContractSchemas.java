@@ -1,5 +1,6 @@
 package io.rpcnet.internal.schema;
 
+import jakarta.validation.Validator;
 import org.springframework.beans.factory.BeanFactory;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -11,6 +12,7 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ValidatedMethod;
+import io.rpcnet.service.HandlerProperties;
 
 /**
  * Creates the {@link ContractDescription description} of a contract from the serializers
@@ -26,15 +28,20 @@ public record ContractSchemas(ObjectMapper mapper, BeanFactory beans) {
 	 * @param service the class of the service, not of a proxy
 	 */
 	public ContractDescription describe(Contract contract, Class<?> service) {
-		boolean validated = ValidatedMethod.of(contract.methods().get(0), service, this.beans) != null;
+		boolean byDefault = this.beans.getBeanProvider(HandlerProperties.class)
+			.stream()
+			.allMatch(HandlerProperties::validateArguments);
+		boolean validated = ValidatedMethod.of(contract.methods().get(0), service, byDefault) != null;
 		ApplicationJackson application = contract.isBuiltIn() ? ApplicationJackson.none()
 				: ApplicationJacksonFactory.create(this.beans);
-		SchemaWriter writer = new SchemaWriter(application.customize(this.mapper),
-				validated ? ValidatorConstraintReader.of(contract.type(), service, this.beans) : ConstraintReader.NONE);
+		ConstraintReader constraints = validated
+				? ValidatorConstraintReader.of(contract.type(), service, this.beans.getBeanProvider(Validator.class))
+				: ConstraintReader.NONE;
+		SchemaWriter writer = new SchemaWriter(application.customize(this.mapper), constraints);
 		ObjectNode description = JsonNodeFactory.instance.objectNode().put("format", ContractDescription.FORMAT);
 		ObjectNode methods = description.putObject("methods");
 		for (ContractMethod method : contract.methods()) {
-			new MethodSchemas(writer, method, ValidatedMethod.of(method, service, this.beans),
+			new MethodSchemas(writer, method, ValidatedMethod.of(method, service, byDefault),
 					application.appliesViews() ? new JsonViews(method, service).ofResult() : null)
 				.describe(methods.putObject(method.name()));
 		}

@@ -29,7 +29,7 @@ import jakarta.validation.metadata.PropertyDescriptor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ObjectUtils;
@@ -50,8 +50,8 @@ record ValidatorConstraintReader(Validator validator, Class<?> service) implemen
 
 	private static final String COMPOSITION = "org.hibernate.validator.constraints.ConstraintComposition";
 
-	static ConstraintReader of(Class<?> contract, Class<?> service, BeanFactory beans) {
-		Validator found = Validators.find(beans);
+	static ConstraintReader of(Class<?> contract, Class<?> service, ObjectProvider<Validator> validators) {
+		Validator found = Validators.find(validators);
 		Validator validator = (found != null) ? Validators.withStreams(found, service) : null;
 		return (validator != null) ? new ValidatorConstraintReader(validator,
 				(Validators.problem(validator, service) != null) ? contract : service) : NONE;

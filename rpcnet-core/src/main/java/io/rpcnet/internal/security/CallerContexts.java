@@ -1,7 +1,5 @@
 package io.rpcnet.internal.security;
 
-import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ClassUtils;
 import reactor.util.context.Context;
 
@@ -14,14 +12,10 @@ import io.rpcnet.RpcContext;
  */
 public interface CallerContexts {
 
-	/**
-	 * Return the security contexts of an application.
-	 * @param beans its beans
-	 * @return the contexts, or null without Spring Security on the classpath
-	 */
-	static @Nullable CallerContexts in(BeanFactory beans) {
+	/** Return whether Spring Security is on the classpath. */
+	static boolean areSupported() {
 		return ClassUtils.isPresent("org.springframework.security.core.context.SecurityContextHolder",
-				CallerContexts.class.getClassLoader()) ? new SpringSecurityContexts(beans) : null;
+				CallerContexts.class.getClassLoader());
 	}
 
 	/**

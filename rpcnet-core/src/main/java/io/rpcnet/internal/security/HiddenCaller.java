@@ -1,7 +1,6 @@
 package io.rpcnet.internal.security;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import reactor.util.context.Context;
 
 import io.rpcnet.CallLabels;
@@ -15,7 +14,8 @@ import io.rpcnet.internal.context.ThreadLocals;
  */
 public final class HiddenCaller {
 
-	private static final @Nullable CallerContexts contexts = CallerContexts.in(new StaticListableBeanFactory());
+	private static final @Nullable CallerContexts contexts = CallerContexts.areSupported()
+			? new SpringSecurityContexts(null) : null;
 
 	private HiddenCaller() {
 	}

@@ -3,7 +3,6 @@ package io.rpcnet.internal.security;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -36,8 +35,8 @@ public final class SpringSecurityContexts implements CallerContexts {
 
 	private final @Nullable SecurityContextHolderStrategy emptied;
 
-	SpringSecurityContexts(BeanFactory beans) {
-		this.bean = beans.getBeanProvider(SecurityContextHolderStrategy.class).getIfUnique();
+	public SpringSecurityContexts(@Nullable SecurityContextHolderStrategy bean) {
+		this.bean = bean;
 		SecurityContextHolderStrategy common = SecurityContextHolder.getContextHolderStrategy();
 		this.emptied = common.getClass().getName().equals(THREAD_LOCAL) ? common : null;
 	}

@@ -11,7 +11,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
@@ -53,7 +52,7 @@ class SpringSecurityContextsTests {
 	}
 
 	private static CallerContexts contexts() {
-		return CallerContexts.in(new StaticListableBeanFactory());
+		return new SpringSecurityContexts(null);
 	}
 
 	private static Authentication current() {
@@ -101,9 +100,7 @@ class SpringSecurityContextsTests {
 	@Test
 	void whenTheStrategyIsABeanThenItKnowsTheCallerAsWell() {
 		OwnStrategy bean = new OwnStrategy();
-		StaticListableBeanFactory beans = new StaticListableBeanFactory();
-		beans.addBean("strategy", bean);
-		try (RpcContext.Scope scope = CallerContexts.in(beans).set(this.alice, true)) {
+		try (RpcContext.Scope scope = new SpringSecurityContexts(bean).set(this.alice, true)) {
 			assertThat(bean.getContext().getAuthentication()).isSameAs(ALICE);
 			assertThat(current()).isSameAs(ALICE);
 		}

@@ -20,7 +20,7 @@ import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
@@ -80,12 +80,13 @@ final class ArgumentValidator {
 
 	/**
 	 * Give the methods of a contract their validators.
+	 * @param byDefault whether a service without {@code @Validated} is validated
 	 * @throws FailureAnalyzedException if invalid constraints would fail every call
 	 */
-	static void install(Contract contract, RouteTable routes, BeanFactory beans) {
+	static void install(Contract contract, RouteTable routes, boolean byDefault, ObjectProvider<Validator> validators) {
 		Class<?> type = routes.serviceType(contract);
-		ValidatedMethod first = ValidatedMethod.of(contract.methods().get(0), type, beans);
-		Validator found = (first != null) ? Validators.find(beans) : null;
+		ValidatedMethod first = ValidatedMethod.of(contract.methods().get(0), type, byDefault);
+		Validator found = (first != null) ? Validators.find(validators) : null;
 		if (first == null || found == null) {
 			return;
 		}
@@ -102,7 +103,7 @@ final class ArgumentValidator {
 		List<String> incomplete = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
-			ValidatedMethod validated = Objects.requireNonNull(ValidatedMethod.of(method, type, beans));
+			ValidatedMethod validated = Objects.requireNonNull(ValidatedMethod.of(method, type, byDefault));
 			MethodConstraints declared = (problem != null)
 					? MethodConstraints.ofContract(validator, contract.type(), method.javaMethod())
 					: MethodConstraints.of(validator, routes.service(contract), method.javaMethod());
@@ -111,7 +112,7 @@ final class ArgumentValidator {
 				incomplete.add(method.name());
 			}
 			ArgumentValidator created = new ArgumentValidator(validator, method, validated, declared);
-			if (ValidatedMethod.isEnabled(beans)) {
+			if (byDefault) {
 				MethodParameter[] parameters = new AnnotatedMethod(validated.handler()).getMethodParameters();
 				method.values()
 					.forEach((value) -> created.bind(found, parameters[value.position()],

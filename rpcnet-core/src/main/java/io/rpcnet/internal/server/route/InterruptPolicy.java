@@ -1,15 +1,11 @@
 package io.rpcnet.internal.server.route;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
@@ -29,17 +25,18 @@ public record InterruptPolicy(boolean byDefault, HandlerSettings settings) {
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.InterruptPolicy");
 
-	private static final List<String> DATABASE_TYPES = List.of("javax.sql.DataSource",
+	/** The types of the beans that indicate a database. */
+	public static final List<String> DATABASE_TYPES = List.of("javax.sql.DataSource",
 			"org.springframework.transaction.TransactionManager");
 
 	/**
 	 * Read the policy. Log it if the default applies because of a database, or is risky.
+	 * @param database the name of a bean of the {@link #DATABASE_TYPES}, or null
 	 * @param virtual whether blocking handlers run on virtual threads
 	 */
 	public static InterruptPolicy read(HandlerProperties properties, HandlerSettings settings,
-			ConfigurableListableBeanFactory beans, RouteTable routes, boolean virtual) {
+			@Nullable String database, RouteTable routes, boolean virtual) {
 		Boolean configured = properties.interruptOnCancel();
-		String database = (configured != null) ? null : findDatabaseBean(beans);
 		InterruptPolicy policy = new InterruptPolicy((configured != null) ? configured : (database == null), settings);
 		boolean defaulted = configured == null && routes.applicationMethods()
 			.anyMatch((method) -> method.mayBlock() && policy.configured(method.contractMethod()) == null);
@@ -56,17 +53,6 @@ public record InterruptPolicy(boolean byDefault, HandlerSettings settings) {
 					+ "'rpcnet.server.handlers.interrupt-on-cancel' to true", database);
 		}
 		return policy;
-	}
-
-	private static @Nullable String findDatabaseBean(ConfigurableListableBeanFactory beans) {
-		ClassLoader loader = beans.getBeanClassLoader();
-		return DATABASE_TYPES.stream()
-			.filter((type) -> ClassUtils.isPresent(type, loader))
-			.map((type) -> ClassUtils.resolveClassName(type, loader))
-			.flatMap((type) -> Arrays
-				.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false)))
-			.findFirst()
-			.orElse(null);
 	}
 
 	/** Return whether the handler of a method is interrupted. */

@@ -4,31 +4,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.config.BeanExpressionContext;
-import org.springframework.beans.factory.config.BeanExpressionResolver;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.context.expression.StandardBeanExpressionResolver;
 import org.springframework.core.CollectionFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.convert.ConversionService;
-import org.springframework.core.convert.TypeDescriptor;
-import org.springframework.format.support.DefaultFormattingConversionService;
 import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
@@ -46,8 +38,12 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 	private static final List<String> ANNOTATIONS = List.of("RequestParam", "PathVariable", "RequestHeader",
 			"CookieValue", "RequestPart", "RequestBody");
 
-	/** Enforce the request parameters of a contract, or else warn about them. */
-	static void install(Contract contract, RouteTable routes, boolean enforced, ConfigurableBeanFactory beans) {
+	/**
+	 * Enforce the request parameters of a contract, or else warn about them.
+	 * @param defaults converts the text of a default value to the type of its parameter
+	 */
+	static void install(Contract contract, RouteTable routes, boolean enforced,
+			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
 		List<String> ignored = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
@@ -55,7 +51,7 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 				.getMethodParameters();
 			List<RequestParameter> found = method.values()
 				.stream()
-				.map((value) -> read(declared[value.position()], value.required() && !enforced, beans))
+				.map((value) -> read(declared[value.position()], value.required() && !enforced, defaults))
 				.filter(Objects::nonNull)
 				.toList();
 			if (enforced && !found.isEmpty()) {
@@ -77,14 +73,14 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 	}
 
 	private static @Nullable RequestParameter read(MethodParameter parameter, boolean neverNull,
-			ConfigurableBeanFactory beans) {
+			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
 		MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
 		for (String name : ANNOTATIONS) {
 			MergedAnnotation<?> annotation = annotations.get("org.springframework.web.bind.annotation." + name);
 			if (annotation.isPresent() && annotation.getValue("defaultValue").isPresent()
 					&& annotation.hasNonDefaultValue("defaultValue")) {
 				return new RequestParameter(parameter, false,
-						converting(annotation.getString("defaultValue"), parameter, beans));
+						defaults.apply(annotation.getString("defaultValue"), parameter));
 			}
 			// An unnamed map receives all parameters or headers, if any
 			if (Map.class.isAssignableFrom(parameter.getParameterType()) && !neverNull
@@ -98,23 +94,6 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 			}
 		}
 		return null;
-	}
-
-	// Each call gets its own value, which may be mutable or depend on the time
-	private static Supplier<@Nullable Object> converting(String text, MethodParameter parameter,
-			ConfigurableBeanFactory beans) {
-		Lazy<ConversionService> conversions = new Lazy<>(
-				() -> Stream.of("mvcConversionService", "webFluxConversionService")
-					.filter(beans::containsBean)
-					.findFirst()
-					.map((name) -> beans.getBean(name, ConversionService.class))
-					.orElseGet(DefaultFormattingConversionService::new));
-		BeanExpressionResolver expressions = Objects.requireNonNullElseGet(beans.getBeanExpressionResolver(),
-				StandardBeanExpressionResolver::new);
-		TypeDescriptor type = new TypeDescriptor(parameter);
-		return () -> conversions.get()
-			.convert(expressions.evaluate(beans.resolveEmbeddedValue(text), new BeanExpressionContext(beans, null)),
-					type);
 	}
 
 	private void checkDefault(ContractMethod method) {

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import reactor.core.scheduler.Scheduler;
 
@@ -28,7 +26,6 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.NonBlockingMethods;
-import io.rpcnet.internal.contract.ValidatedMethod;
 import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.internal.export.ServiceBean;
@@ -238,21 +235,6 @@ public final class RouteTable {
 	/** Set how many calls each method handles at once. */
 	public synchronized void limit(HandlerSettings settings) {
 		methods().forEach((method) -> method.setLimit(this.limits.of(method.contractMethod(), settings)));
-	}
-
-	/**
-	 * Validate arguments with the application's validator, if it has one.
-	 * @throws FailureAnalyzedException if invalid constraints would fail every call
-	 */
-	public void validateArguments(BeanFactory beans) {
-		if (ValidatedMethod.VALIDATION_PRESENT) {
-			contracts().forEach((contract) -> ArgumentValidator.install(contract, this, beans));
-		}
-	}
-
-	/** Enforce the request parameters of handlers, or else warn about them. */
-	public void checkRequestParameters(boolean enforced, ConfigurableBeanFactory beans) {
-		contracts().forEach((contract) -> RequestParameter.install(contract, this, enforced, beans));
 	}
 
 	/**
