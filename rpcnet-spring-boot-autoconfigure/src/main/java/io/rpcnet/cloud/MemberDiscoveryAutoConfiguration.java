@@ -14,6 +14,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -48,12 +49,14 @@ public final class MemberDiscoveryAutoConfiguration {
 
 	@Bean
 	MemberDiscoveryClient rpcDiscoveryClient(ClusterMembership membership, BeanFactory beans) {
-		return new MemberDiscoveryClient(membership.nodes(), beans);
+		Class<?> eureka = MemberDiscoveryClient.EUREKA_CLIENT;
+		return new MemberDiscoveryClient(membership.nodes(), beans.getBeanProvider(DiscoveryClient.class),
+				(eureka != null) ? beans.getBeanProvider(eureka) : null);
 	}
 
 	@Bean
-	MemberReactiveDiscoveryClient rpcReactiveDiscoveryClient(MemberDiscoveryClient members) {
-		return new MemberReactiveDiscoveryClient(members);
+	MemberReactiveDiscoveryClient rpcReactiveDiscoveryClient(MemberDiscoveryClient members, BeanFactory beans) {
+		return new MemberReactiveDiscoveryClient(members, beans.getBeanProvider(ReactiveDiscoveryClient.class));
 	}
 
 	// The registration of another registry takes precedence

@@ -20,6 +20,7 @@ import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.security.review.SecurityRefresh;
+import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.security.CallGateAutoConfiguration;
@@ -43,7 +44,8 @@ public final class SecurityRefreshAutoConfiguration {
 			ConfigurableListableBeanFactory beans, AccessRules rules, ObjectProvider<LocalIssuer> localIssuer) {
 		return new SecurityRefresh(properties, () -> {
 			SecurityProperties now = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, environment);
-			return RuleSettings.read(now, environment, beans);
+			return RuleSettings.read(now, environment,
+					(key) -> ApplicationProperties.of(beans, SecurityProperties.class).contain(key));
 		}, rules, OwnBeans.provider(TokenGate.class, beans), localIssuer);
 	}
 

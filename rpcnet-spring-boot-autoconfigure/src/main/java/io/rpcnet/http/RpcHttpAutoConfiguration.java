@@ -7,6 +7,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -17,10 +18,18 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.env.Environment;
+import org.springframework.security.authorization.AuthorizationManagerFactory;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.security.web.access.intercept.RequestAuthorizationContext;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.reactive.DispatcherHandler;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
 import org.springframework.web.servlet.DispatcherServlet;
+import org.springframework.web.servlet.function.support.RouterFunctionMapping;
 import org.springframework.web.servlet.handler.AbstractHandlerMapping;
+import org.springframework.web.servlet.mvc.method.RequestMappingInfoHandlerMapping;
 import reactor.core.scheduler.Scheduler;
 import tools.jackson.databind.ObjectMapper;
 
@@ -44,10 +53,13 @@ import io.rpcnet.internal.http.StallWatch;
 import io.rpcnet.internal.http.adapter.ReactiveGatewayMapping;
 import io.rpcnet.internal.http.adapter.ServletGatewayAdapter;
 import io.rpcnet.internal.http.adapter.ServletGatewayMapping;
+import io.rpcnet.internal.http.adapter.ServletSecurity;
 import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
 import io.rpcnet.internal.http.openapi.OpenApiDocuments;
+import io.rpcnet.internal.jwt.ApplicationBeans;
+import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
@@ -156,8 +168,10 @@ public final class RpcHttpAutoConfiguration {
 
 		@Bean
 		HttpStartupReport rpcHttpStartupReport(HttpSettings settings, OfferedContracts contracts,
-				HttpAuthenticator authenticator, ObjectProvider<AccessRules> rules, ListableBeanFactory beans) {
-			return new HttpStartupReport(settings, contracts, authenticator, rules.getIfAvailable(), beans);
+				HttpAuthenticator authenticator, ObjectProvider<AccessRules> rules, RouteTable routes,
+				ConfigurableListableBeanFactory beans) {
+			return new HttpStartupReport(settings, contracts, authenticator, rules.getIfAvailable(), routes,
+					new ApplicationBeans(beans).hasFilterChain());
 		}
 
 	}
@@ -173,15 +187,28 @@ public final class RpcHttpAutoConfiguration {
 
 		@Bean
 		ServletGatewayAdapter rpcHttpHandlerAdapter(HttpGateway gateway, RequestHeadReader heads, BeanFactory beans) {
-			return new ServletGatewayAdapter(gateway, heads, beans);
+			boolean secured = ClassUtils.isPresent(HttpTokens.CHAIN, getClass().getClassLoader());
+			return new ServletGatewayAdapter(gateway, heads, secured ? security(beans) : null);
+		}
+
+		// Not injected, because Spring Security is optional
+		private static ServletSecurity security(BeanFactory beans) {
+			ResolvableType forRequests = ResolvableType.forClassWithGenerics(AuthorizationManagerFactory.class,
+					RequestAuthorizationContext.class);
+			ResolvableType general = ResolvableType.forClassWithGenerics(AuthorizationManagerFactory.class,
+					Object.class);
+			return new ServletSecurity(beans.getBeanProvider(SecurityContextHolderStrategy.class),
+					beans.getBeanProvider(forRequests), beans.getBeanProvider(general));
 		}
 
 		@Bean(MVC_ROUTES)
 		ServletGatewayMapping rpcHttpHandlerMapping(HttpSettings settings, OfferedContracts contracts,
 				ServerRuntime runtime, RequestHeadReader heads, ServletGatewayAdapter adapter,
-				@Qualifier("routerFunctionMapping") ObjectProvider<AbstractHandlerMapping> configured) {
+				@Qualifier("routerFunctionMapping") ObjectProvider<AbstractHandlerMapping> configured,
+				BeanFactory beans) {
 			return new ServletGatewayMapping(settings, contracts, runtime.routes(), heads, adapter,
-					configured.getIfAvailable());
+					configured.getIfAvailable(), beans.getBeanProvider(RequestMappingInfoHandlerMapping.class),
+					beans.getBeanProvider(RouterFunctionMapping.class));
 		}
 
 		@Bean
@@ -210,7 +237,13 @@ public final class RpcHttpAutoConfiguration {
 		@Bean(WEBFLUX_ROUTES)
 		ReactiveGatewayMapping rpcHttpReactiveRoutes(HttpSettings settings, OfferedContracts contracts,
 				HttpGateway gateway, RequestHeadReader heads, ApplicationContext application) {
-			return new ReactiveGatewayMapping(settings, contracts, gateway, heads, application);
+			return new ReactiveGatewayMapping(settings, contracts, gateway, heads,
+					(exchange) -> exchange.getApplicationContext() == application,
+					application.getBeanProvider(
+							org.springframework.web.reactive.result.method.RequestMappingInfoHandlerMapping.class),
+					application.getBeanProvider(
+							org.springframework.web.reactive.function.server.support.RouterFunctionMapping.class),
+					application.getBeanProvider(WebFluxConfigurer.class));
 		}
 
 	}

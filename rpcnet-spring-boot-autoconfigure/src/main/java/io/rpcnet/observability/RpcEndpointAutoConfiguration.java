@@ -3,6 +3,7 @@ package io.rpcnet.observability;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.annotation.RegisterReflection;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.web.CorsEndpointProperties;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
@@ -28,6 +29,7 @@ import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.diagnosis.RecentCalls;
+import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
@@ -164,8 +166,10 @@ public final class RpcEndpointAutoConfiguration {
 			}
 
 			@Bean
-			OpenEndpointCheck rpcOpenEndpointCheck(ConfigurableApplicationContext application) {
-				return new OpenEndpointCheck(application);
+			OpenEndpointCheck rpcOpenEndpointCheck(Environment environment,
+					ObjectProvider<WebEndpointsSupplier> endpoints, ConfigurableListableBeanFactory beans) {
+				return new OpenEndpointCheck(environment, new WebControl(endpoints),
+						new ApplicationBeans(beans).hasFilterChain());
 			}
 
 		}

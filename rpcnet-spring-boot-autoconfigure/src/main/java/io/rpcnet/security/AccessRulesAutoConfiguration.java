@@ -8,9 +8,10 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
-import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
+import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.BoundProperties;
 
 /**
@@ -27,10 +28,11 @@ public final class AccessRulesAutoConfiguration {
 	@Bean
 	AccessRules rpcAccessRules(SecurityProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
-		RuleSettings settings = RuleSettings.read(properties, environment, beans);
+		RuleSettings settings = RuleSettings.read(properties, environment,
+				(key) -> ApplicationProperties.of(beans, SecurityProperties.class).contain(key));
 		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);
-		return new AccessRules(settings,
-				(contract) -> PatternMatchUtils.simpleMatch(offered, contract) && HttpTokens.hasFilterChain(beans));
+		return new AccessRules(settings, (contract) -> PatternMatchUtils.simpleMatch(offered, contract)
+				&& new ApplicationBeans(beans).hasFilterChain());
 	}
 
 }

@@ -1,5 +1,7 @@
 package io.rpcnet.security;
 
+import java.util.function.Supplier;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,6 +24,7 @@ import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.jwt.LocalIssuer;
+import io.rpcnet.internal.jwt.TokenDecoder;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
 import io.rpcnet.internal.net.EventLoops;
@@ -34,6 +37,7 @@ import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
 import io.rpcnet.internal.security.review.AccessReport;
+import io.rpcnet.internal.security.review.MethodSecurity;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -69,21 +73,25 @@ public final class CallGateAutoConfiguration {
 	@Nullable TokenCallers rpcTokenVerifier(ApplicationContext application, ConfigurableListableBeanFactory beans,
 			ObjectProvider<OAuth2TokenValidator<Jwt>> validators, ObjectProvider<LocalIssuer> localIssuer) {
 		JwtProperties settings = JwtProperties.of(application.getEnvironment());
-		TokenDecoders decoders = decoders(application, beans);
+		ApplicationBeans own = new ApplicationBeans(beans);
+		TokenDecoders decoders = decoders(application, own);
 		TokenDecoders.Accepted accepted = decoders.find(settings, localIssuer.getIfAvailable());
-		return (accepted != null) ? new TokenCallers(accepted.decoder().apply(validators.orderedStream().toList()),
-				new TokenReader(settings, decoders.http(), decoders.beans().rolePrefix(),
-						TokenConverters.find(decoders.beans(), decoders.http())),
+		if (accepted == null) {
+			return null;
+		}
+		TokenDecoder decoder = accepted.decoder().apply(validators.orderedStream().toList());
+		TokenReader reader = new TokenReader(settings, decoders.http(), own.rolePrefix(),
+				TokenConverters.find(own, decoders.http()));
+		return new TokenCallers(decoder, reader,
 				() -> RpcThreads.of(application.getClassLoader())
 					.boundedElastic("rpcnet-tokens", THREADS, MOST_WAITING),
-				EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
+				EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
 	}
 
-	private static TokenDecoders decoders(ApplicationContext application, ConfigurableListableBeanFactory beans) {
-		ApplicationBeans own = new ApplicationBeans(beans);
+	private static TokenDecoders decoders(ApplicationContext application, ApplicationBeans own) {
 		boolean reactive = application instanceof ReactiveWebApplicationContext;
-		return new TokenDecoders(own, (reactive || application instanceof WebApplicationContext)
-				? HttpTokens.of(own, reactive) : HttpTokens.NONE);
+		boolean web = reactive || application instanceof WebApplicationContext;
+		return own.decoders(web ? own.httpTokens(reactive) : HttpTokens.NONE);
 	}
 
 	@Bean
@@ -106,11 +114,17 @@ public final class CallGateAutoConfiguration {
 	AccessReport rpcAccessReport(SecurityProperties properties, AccessRules rules, ApplicationContext application,
 			ConfigurableListableBeanFactory beans, ObjectProvider<LocalIssuer> localIssuer,
 			ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates) {
-		return new AccessReport(properties, rules, () -> {
-			TokenDecoders.Accepted accepted = decoders(application, beans)
+		ApplicationBeans own = new ApplicationBeans(beans);
+		Supplier<@Nullable String> issuer = () -> {
+			TokenDecoders.Accepted accepted = decoders(application, own)
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
 			return (accepted != null) ? accepted.issuer() : null;
-		}, CertificateReport.of(tls, certificates).used(), beans);
+		};
+		MethodSecurity methods = new MethodSecurity(MethodSecurity.REACTIVE.stream().anyMatch(beans::containsBean),
+				beans.containsBean(MethodSecurity.INTERCEPTOR));
+		boolean filterChain = own.hasFilterChain();
+		return new AccessReport(properties, rules, issuer, CertificateReport.of(tls, certificates).used(), methods,
+				filterChain, filterChain && own.hasIntrospector());
 	}
 
 }

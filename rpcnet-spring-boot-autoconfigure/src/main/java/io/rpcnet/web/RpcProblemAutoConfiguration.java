@@ -59,9 +59,15 @@ public final class RpcProblemAutoConfiguration {
 	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
 	static class WebFlux {
 
+		private static final String BOOT_BEAN = "errorWebExceptionHandler";
+
+		private static final String BOOT_CLASS = "org.springframework.boot.webflux.autoconfigure.error.DefaultErrorWebExceptionHandler";
+
 		@Bean
 		ReactiveFailures rpcReactiveFailures(Environment environment, ServerCodecConfigurer codecs, BeanFactory beans) {
-			return new ReactiveFailures(failures(environment), codecs.getWriters(), beans);
+			boolean beforeBoot = beans.containsBean(BOOT_BEAN)
+					&& beans.getBean(BOOT_BEAN).getClass().getName().equals(BOOT_CLASS);
+			return new ReactiveFailures(failures(environment), codecs.getWriters(), beforeBoot);
 		}
 
 	}

@@ -10,11 +10,15 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.ResolvableType;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
+import io.rpcnet.internal.settings.OptionalBeans;
+
 /**
- * Finds beans that the application itself has declared. Skips beans of the same types
+ * Inspects how the application has configured Spring Security. Its search skips beans
  * that Boot creates from properties: RPC reads these properties itself, so that they also
  * work without a web server.
  *
@@ -23,6 +27,8 @@ import org.springframework.util.ReflectionUtils;
 public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 
 	private static final String BOOT = "org.springframework.boot.";
+
+	private static final String OAUTH2 = "security.oauth2.";
 
 	/**
 	 * Find a bean.
@@ -40,6 +46,51 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 		return (names.size() == 1) ? this.beans.getBean(names.get(0)) : this.beans.getBeanProvider(type).getObject();
 	}
 
+	/** Return whether the application has a filter chain, which may be that of Boot. */
+	public boolean hasFilterChain() {
+		return OptionalBeans.exist(this.beans, HttpTokens.CHAIN, HttpTokens.REACTIVE_CHAIN);
+	}
+
+	/** Return whether the application verifies opaque tokens. */
+	public boolean hasIntrospector() {
+		String prefix = "org.springframework.security.oauth2.server.resource.introspection.";
+		return OptionalBeans.exist(this.beans, prefix + "OpaqueTokenIntrospector",
+				prefix + "ReactiveOpaqueTokenIntrospector");
+	}
+
+	/** Return how a servlet or reactive web application treats tokens. */
+	public HttpTokens httpTokens(boolean reactive) {
+		Class<?> decoder = reactive ? ReactiveJwtDecoder.class : JwtDecoder.class;
+		String chain = reactive ? HttpTokens.REACTIVE_CHAIN : HttpTokens.CHAIN;
+		return new HttpTokens(reactive, hasOfBoot(decoder.getName(), OAUTH2), hasOfBoot(chain, OAUTH2));
+	}
+
+	/** Return the decoders from which RPC calls get theirs. */
+	public TokenDecoders decoders(HttpTokens http) {
+		return new TokenDecoders(findDecoder(http), () -> decoderCustomizers(http.reactive()), http);
+	}
+
+	private @Nullable Object findDecoder(HttpTokens http) {
+		for (ResolvableType type : http.inOrder(ResolvableType.forClass(JwtDecoder.class),
+				ResolvableType.forClass(ReactiveJwtDecoder.class))) {
+			Object own = find(type);
+			// When the HTTP endpoints use Boot's decoder, a bean of the other type is not
+			// meant for them
+			if (own != null || http.decodesBySettings()) {
+				return own;
+			}
+		}
+		return null;
+	}
+
+	private DecoderCustomizers decoderCustomizers(boolean reactive) {
+		OptionalMethod customize = reactive ? OptionalMethod.CUSTOMIZE_REACTIVE_DECODER
+				: OptionalMethod.CUSTOMIZE_DECODER;
+		Method method = customize.find(getClass().getClassLoader());
+		return new DecoderCustomizers(method, (method != null)
+				? this.beans.getBeanProvider(method.getDeclaringClass()).orderedStream().toList() : List.of());
+	}
+
 	// Follows Boot's conditions, which ignore beans that are only injected by name or
 	// qualifier
 	private boolean isForGeneralUse(String name) {
@@ -53,7 +104,7 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	 * @param type the class name of the bean; the class may be absent
 	 * @param module the start of the package that declares the bean, below that of Boot
 	 */
-	boolean hasOfBoot(String type, String module) {
+	private boolean hasOfBoot(String type, String module) {
 		ClassLoader classes = this.beans.getBeanClassLoader();
 		return ClassUtils.isPresent(type, classes)
 				&& Arrays.stream(this.beans.getBeanNamesForType(ClassUtils.resolveClassName(type, classes)))

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -14,17 +13,6 @@ import org.springframework.util.ReflectionUtils;
  * @param beans the beans, in order
  */
 record DecoderCustomizers(@Nullable Method method, List<?> beans) {
-
-	/**
-	 * Find the customizers.
-	 * @param reactive whether to find those of reactive decoders
-	 */
-	static DecoderCustomizers find(ListableBeanFactory beans, boolean reactive) {
-		Method method = (reactive ? OptionalMethod.CUSTOMIZE_REACTIVE_DECODER : OptionalMethod.CUSTOMIZE_DECODER)
-			.find(DecoderCustomizers.class.getClassLoader());
-		return new DecoderCustomizers(method, (method != null)
-				? beans.getBeanProvider(method.getDeclaringClass()).orderedStream().toList() : List.of());
-	}
 
 	/**
 	 * Apply all customizers.

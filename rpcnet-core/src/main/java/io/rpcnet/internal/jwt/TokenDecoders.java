@@ -3,9 +3,9 @@ package io.rpcnet.internal.jwt;
 import java.security.PublicKey;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.ResolvableType;
 import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -25,10 +25,11 @@ import io.rpcnet.internal.settings.JwtProperties;
  * for tokens that are bound to a certificate, and loses the issuer's keys when the issuer
  * cannot be reached for some minutes.
  *
- * @param beans the beans that the application has declared
+ * @param own the application's blocking or reactive decoder, or null
+ * @param customizers returns its customizers of Boot's decoder
  * @param http how its HTTP endpoints treat tokens
  */
-public record TokenDecoders(ApplicationBeans beans, HttpTokens http) {
+public record TokenDecoders(@Nullable Object own, Supplier<DecoderCustomizers> customizers, HttpTokens http) {
 
 	/** The name of {@link LocalIssuer} in messages. */
 	public static final String DEVELOPMENT = "development mode";
@@ -43,11 +44,10 @@ public record TokenDecoders(ApplicationBeans beans, HttpTokens http) {
 	 * @return the accepted tokens, or null when no token can be verified
 	 */
 	public @Nullable Accepted find(JwtProperties settings, @Nullable LocalIssuer local) {
-		Object own = findOwn();
-		if (own instanceof JwtDecoder blocking) {
+		if (this.own instanceof JwtDecoder blocking) {
 			return new Accepted(OWN, (validators) -> new ApplicationDecoder(blocking));
 		}
-		if (own instanceof ReactiveJwtDecoder reactive) {
+		if (this.own instanceof ReactiveJwtDecoder reactive) {
 			return new Accepted(OWN, (validators) -> (token, certificate) -> reactive.decode(token));
 		}
 		String issuer = settings.issuer();
@@ -58,25 +58,12 @@ public record TokenDecoders(ApplicationBeans beans, HttpTokens http) {
 				(validators) -> (token, certificate) -> Mono.fromCallable(() -> decode(token, local))) : null;
 	}
 
-	private @Nullable Object findOwn() {
-		for (ResolvableType type : this.http.inOrder(ResolvableType.forClass(JwtDecoder.class),
-				ResolvableType.forClass(ReactiveJwtDecoder.class))) {
-			Object own = this.beans.find(type);
-			// When the HTTP endpoints use Boot's decoder, a bean of the other type is not
-			// meant for them
-			if (own != null || this.http.decodesBySettings()) {
-				return own;
-			}
-		}
-		return null;
-	}
-
 	private TokenDecoder ofSettings(JwtProperties settings, List<OAuth2TokenValidator<Jwt>> validators) {
 		OAuth2TokenValidator<Jwt> checks = TokenChecks.of(settings.issuerUri(), settings.audiences(), validators);
 		if (!settings.hasAddress() && settings.publicKeyLocation() != null) {
 			return IssuerDecoder.ofFile(settings, settings.publicKeyLocation(), checks);
 		}
-		DecoderCustomizers customizers = DecoderCustomizers.find(this.beans.beans(), this.http.reactive());
+		DecoderCustomizers customizers = this.customizers.get();
 		return (this.http.reactive() && !customizers.beans().isEmpty())
 				? CustomizedReactiveDecoder.decoder(settings, checks, customizers)
 				: IssuerDecoder.ofAddress(settings, checks, customizers);

@@ -7,7 +7,6 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.core.ResolvableType;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.expression.spel.standard.SpelExpressionParser;
 import org.springframework.security.core.Authentication;
@@ -20,7 +19,6 @@ import org.springframework.security.oauth2.server.resource.authentication.JwtAut
 import org.springframework.security.oauth2.server.resource.authentication.ReactiveJwtAuthenticationConverter;
 import org.springframework.util.ClassUtils;
 
-import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.settings.JwtProperties;
 
@@ -39,11 +37,11 @@ final class ResourceServerLibrary {
 	}
 
 	/**
-	 * Find the converter that Spring Security's own filters would use, or null when there
-	 * is none.
+	 * Return the type of converter that Spring Security's own filters would use, or null
+	 * without the library.
 	 */
-	static @Nullable Object findConverter(ApplicationBeans beans, HttpTokens http) {
-		return present ? Types.findConverter(beans, http) : null;
+	static @Nullable Class<?> converterType(HttpTokens http) {
+		return present ? Types.converterType(http) : null;
 	}
 
 	/**
@@ -82,9 +80,8 @@ final class ResourceServerLibrary {
 
 	private static final class Types {
 
-		private static @Nullable Object findConverter(ApplicationBeans beans, HttpTokens http) {
-			return beans.find(ResolvableType.forClass(
-					http.reactive() ? ReactiveJwtAuthenticationConverter.class : JwtAuthenticationConverter.class));
+		private static Class<?> converterType(HttpTokens http) {
+			return http.reactive() ? ReactiveJwtAuthenticationConverter.class : JwtAuthenticationConverter.class;
 		}
 
 		private static Function<Jwt, Authentication> authentication(String claim,

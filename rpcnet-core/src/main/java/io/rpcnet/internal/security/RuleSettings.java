@@ -2,16 +2,15 @@ package io.rpcnet.internal.security;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.util.function.SingletonSupplier;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.settings.WrittenProperties;
@@ -28,15 +27,18 @@ import io.rpcnet.security.SecurityProperties;
 public record RuleSettings(SecurityProperties properties, Supplier<Map<String, SecurityProperties.Contract>> contracts,
 		SecurityKeys keys) {
 
+	/**
+	 * Read the rules.
+	 * @param ofApplication tests whether the application itself reads a property
+	 */
 	public static RuleSettings read(SecurityProperties properties, Environment environment,
-			ConfigurableListableBeanFactory beans) {
+			Predicate<String> ofApplication) {
 		SecurityKeys.checkIdentities(environment);
 		// Binds the contracts after the check of the keys, which reports mistakes more
 		// clearly
 		return new RuleSettings(properties, SingletonSupplier
 			.of(() -> RelaxedNameSource.bind(environment, AccessRules.CONTRACTS, SecurityProperties.Contract.class)),
-				new SecurityKeys(WrittenProperties.below(SecurityKeys.PREFIX, environment),
-						(key) -> ApplicationProperties.of(beans, SecurityProperties.class).contain(key)));
+				new SecurityKeys(WrittenProperties.below(SecurityKeys.PREFIX, environment), ofApplication));
 	}
 
 	@Nullable AccessRule of(Contract contract) {

@@ -40,7 +40,8 @@ public final class TokenConverters {
 	 */
 	public static @Nullable Function<Jwt, Mono<AbstractAuthenticationToken>> find(ApplicationBeans beans,
 			HttpTokens http) {
-		Object found = ResourceServerLibrary.findConverter(beans, http);
+		Class<?> standard = ResourceServerLibrary.converterType(http);
+		Object found = (standard != null) ? beans.find(ResolvableType.forClass(standard)) : null;
 		if (found == null && !http.securedByBoot()) {
 			for (ResolvableType type : http.inOrder(BLOCKING, REACTIVE)) {
 				found = (found != null) ? found : beans.find(type);

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
@@ -21,13 +21,16 @@ import io.rpcnet.cluster.NodeState;
  * no instance in service.
  *
  * @param nodes the members
- * @param beans contains the other registries
+ * @param registries all discovery clients of the application
+ * @param eureka the clients of Eureka, or null if it is not on the classpath
  */
-public record MemberDiscoveryClient(NodeRegistry nodes, BeanFactory beans) implements DiscoveryClient {
+public record MemberDiscoveryClient(NodeRegistry nodes, ObjectProvider<DiscoveryClient> registries,
+		@Nullable ObjectProvider<?> eureka) implements DiscoveryClient {
 
 	private static final String EUREKA = "com.netflix.discovery.EurekaClient";
 
-	private static final @Nullable Class<?> eureka = ClassUtils.isPresent(EUREKA, null)
+	/** The type of Eureka's client, or null if it is not on the classpath. */
+	public static final @Nullable Class<?> EUREKA_CLIENT = ClassUtils.isPresent(EUREKA, null)
 			? ClassUtils.resolveClassName(EUREKA, null) : null;
 
 	@Override
@@ -43,8 +46,7 @@ public record MemberDiscoveryClient(NodeRegistry nodes, BeanFactory beans) imple
 	@Override
 	public List<ServiceInstance> getInstances(String serviceId) {
 		List<ServiceInstance> members = members(serviceId);
-		boolean listed = !members.isEmpty() && this.beans.getBeanProvider(DiscoveryClient.class)
-			.stream()
+		boolean listed = !members.isEmpty() && this.registries.stream()
 			.filter(MemberDiscoveryClient::isRegistry)
 			.flatMap((registry) -> registry.getServices().stream())
 			.anyMatch(serviceId::equalsIgnoreCase);
@@ -58,9 +60,8 @@ public record MemberDiscoveryClient(NodeRegistry nodes, BeanFactory beans) imple
 
 	// Eureka's discovery clients omit a name if all its instances are out of service
 	private boolean isInEureka(String serviceId) {
-		Class<?> type = eureka;
-		return type != null && this.beans.getBeanProvider(type)
-			.stream()
+		Class<?> type = EUREKA_CLIENT;
+		return type != null && this.eureka != null && this.eureka.stream()
 			.anyMatch((client) -> ReflectionUtils
 				.invokeMethod(ClassUtils.getMethod(type, "getApplication", String.class), client, serviceId) != null);
 	}

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.cloud;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
@@ -10,8 +11,10 @@ import reactor.core.publisher.Mono;
  * The reactive variant of {@link MemberDiscoveryClient}, which never blocks.
  *
  * @param members finds the members
+ * @param registries all reactive discovery clients of the application
  */
-public record MemberReactiveDiscoveryClient(MemberDiscoveryClient members) implements ReactiveDiscoveryClient {
+public record MemberReactiveDiscoveryClient(MemberDiscoveryClient members,
+		ObjectProvider<ReactiveDiscoveryClient> registries) implements ReactiveDiscoveryClient {
 
 	@Override
 	public String description() {
@@ -27,7 +30,7 @@ public record MemberReactiveDiscoveryClient(MemberDiscoveryClient members) imple
 	}
 
 	private Flux<String> registeredServices() {
-		return Flux.fromStream(this.members.beans().getBeanProvider(ReactiveDiscoveryClient.class).stream())
+		return Flux.fromStream(this.registries.stream())
 			.filter((client) -> !(client instanceof ReactiveCompositeDiscoveryClient)
 					&& !(client instanceof MemberReactiveDiscoveryClient))
 			.concatMap(ReactiveDiscoveryClient::getServices);

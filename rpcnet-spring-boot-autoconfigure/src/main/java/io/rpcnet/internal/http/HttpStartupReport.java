@@ -5,7 +5,6 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.util.PatternMatchUtils;
 
@@ -15,7 +14,6 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.http.catalog.OfferedContracts;
-import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -30,10 +28,11 @@ import io.rpcnet.internal.settings.RelaxedName;
  * @param contracts the offered contracts
  * @param authenticator identifies callers
  * @param rules the access rules, or null if the node has none
- * @param beans the beans of the application
+ * @param routes the exported contracts
+ * @param filterChain whether the application has a security filter chain
  */
 public record HttpStartupReport(HttpSettings settings, OfferedContracts contracts, HttpAuthenticator authenticator,
-		@Nullable AccessRules rules, ListableBeanFactory beans) implements SmartInitializingSingleton {
+		@Nullable AccessRules rules, RouteTable routes, boolean filterChain) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
@@ -54,8 +53,7 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 	}
 
 	private void warnAboutTimeouts() {
-		List<String> routes = this.beans.getBean(RouteTable.class)
-			.contracts()
+		List<String> routes = this.routes.contracts()
 			.stream()
 			.flatMap((contract) -> contract.methods().stream())
 			.filter((method) -> this.settings.offers(method.service())
@@ -110,8 +108,7 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 							+ "verify tokens. Set {}, or list public contracts in 'rpcnet.http.anonymous'",
 					ISSUER);
 		}
-		else if (!HttpTokens.hasFilterChain(this.beans)
-				&& !this.contracts.ownNames().stream().allMatch(this.settings::isAnonymous)) {
+		else if (!this.filterChain && !this.contracts.ownNames().stream().allMatch(this.settings::isAnonymous)) {
 			StartupWarning.HTTP_AUTHENTICATION.report(logger,
 					"HTTP calls will be rejected with 401, because this node cannot authenticate callers. Set {}, "
 							+ "add Spring Security, or list public contracts in 'rpcnet.http.anonymous'",

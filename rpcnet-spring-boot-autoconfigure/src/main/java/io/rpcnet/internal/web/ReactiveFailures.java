@@ -2,7 +2,6 @@ package io.rpcnet.internal.web;
 
 import java.util.List;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
@@ -29,21 +28,12 @@ import io.rpcnet.RpcException;
 public record ReactiveFailures(HttpFailures failures, List<HttpMessageWriter<?>> writers,
 		boolean beforeBoot) implements WebExceptionHandler, Ordered {
 
-	private static final String BOOT_BEAN = "errorWebExceptionHandler";
-
-	private static final String BOOT_CLASS = "org.springframework.boot.webflux.autoconfigure.error.DefaultErrorWebExceptionHandler";
-
 	/**
 	 * The order of Spring Boot's handler. Beans with the same order are called in the
 	 * order of their definitions: those of the application, this one, and then Spring
 	 * Boot's.
 	 */
 	private static final int BOOT_ORDER = -1;
-
-	public ReactiveFailures(HttpFailures failures, List<HttpMessageWriter<?>> writers, BeanFactory beans) {
-		this(failures, writers,
-				beans.containsBean(BOOT_BEAN) && beans.getBean(BOOT_BEAN).getClass().getName().equals(BOOT_CLASS));
-	}
 
 	@Override
 	public int getOrder() {

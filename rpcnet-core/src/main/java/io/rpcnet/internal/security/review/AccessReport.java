@@ -9,12 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeansException;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.stereotype.Controller;
 
-import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRules;
@@ -29,10 +27,12 @@ import io.rpcnet.security.SecurityProperties;
  *
  * @param issuer returns the issuer of the accepted tokens, or null when none are accepted
  * @param certificates returns the certificates of this node
+ * @param filterChain whether the application has a security filter chain
+ * @param opaqueTokens whether that chain can verify opaque tokens
  */
 public record AccessReport(SecurityProperties settings, AccessRules rules, Supplier<@Nullable String> issuer,
-		Supplier<List<ChainCertificate>> certificates,
-		ListableBeanFactory beans) implements SmartInitializingSingleton {
+		Supplier<List<ChainCertificate>> certificates, MethodSecurity methodSecurity, boolean filterChain,
+		boolean opaqueTokens) implements SmartInitializingSingleton {
 
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.security.AccessReport");
@@ -68,7 +68,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 		warnOfWebSecurity(services, decided, tokens);
 		warnOfSharedNames();
-		List<String> uncallable = MethodSecurity.findUncallable(services, this.beans);
+		List<String> uncallable = this.methodSecurity.findUncallable(services);
 		if (!uncallable.isEmpty()) {
 			StartupWarning.REACTIVE_METHOD_SECURITY.report(logger,
 					"Spring Security rejects every call to {}: @EnableReactiveMethodSecurity "
@@ -109,12 +109,12 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 
 	private void warnOfWebSecurity(List<ExportedContract> services, AccessRules.Decisions decided,
 			@Nullable String tokens) {
-		if (!HttpTokens.hasFilterChain(this.beans)) {
+		if (!this.filterChain) {
 			return;
 		}
 		List<String> open = services.stream()
 			.filter((service) -> AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)
-					&& decided.count(service.contract()) == 0 && !MethodSecurity.authorizesAll(service, this.beans))
+					&& decided.count(service.contract()) == 0 && !this.methodSecurity.authorizesAll(service))
 			.map((service) -> service.contract().name())
 			.toList();
 		if (!open.isEmpty() && this.settings.defaultRule() == null) {
@@ -123,7 +123,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 							+ "Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
 					open);
 		}
-		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && HttpTokens.hasIntrospector(this.beans)) {
+		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && this.opaqueTokens) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,
 					"The application accepts opaque tokens over HTTP, but RPC calls support only JWTs, so a relayed token identifies no user. Keep such calls on HTTP, or pass the user with an RpcCallLocal");
 		}

@@ -5,7 +5,6 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.core.annotation.MergedAnnotations;
 
 import io.rpcnet.internal.contract.ContractMethod;
@@ -14,8 +13,11 @@ import io.rpcnet.internal.security.ExportedContract;
 /**
  * Checks how Spring Security's method security treats services. Refers to its types by
  * name, because an application may not have it on the classpath.
+ *
+ * @param reactive whether the application has one of the {@link #REACTIVE} beans
+ * @param enforced whether it has the {@link #INTERCEPTOR} bean
  */
-final class MethodSecurity {
+public record MethodSecurity(boolean reactive, boolean enforced) {
 
 	private static final List<String> ANNOTATIONS = Stream
 		.of("PreAuthorize", "PostAuthorize", "PreFilter", "PostFilter")
@@ -23,24 +25,21 @@ final class MethodSecurity {
 		.toList();
 
 	/** The beans of {@code @EnableReactiveMethodSecurity}. */
-	private static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
+	public static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
 			"org.springframework.security.config.annotation.method.configuration.ReactiveMethodSecurityConfiguration");
 
 	private static final String PRE_AUTHORIZE = "org.springframework.security.access.prepost.PreAuthorize";
 
 	/** The bean without which {@code @PreAuthorize} has no effect. */
-	private static final String INTERCEPTOR = "preAuthorizeAuthorizationMethodInterceptor";
-
-	private MethodSecurity() {
-	}
+	public static final String INTERCEPTOR = "preAuthorizeAuthorizationMethodInterceptor";
 
 	/**
 	 * Return the routes of methods that always fail under
 	 * {@code @EnableReactiveMethodSecurity}: those with a security expression that return
 	 * no {@code Publisher}. Empty where blocking methods are checked as well.
 	 */
-	static List<String> findUncallable(List<ExportedContract> exported, ListableBeanFactory beans) {
-		return REACTIVE.stream().noneMatch(beans::containsBean) ? List.of()
+	List<String> findUncallable(List<ExportedContract> exported) {
+		return !this.reactive ? List.of()
 				: checked(exported).filter((method) -> !method.result().style().isReactive())
 					.map(ContractMethod::route)
 					.sorted()
@@ -55,14 +54,13 @@ final class MethodSecurity {
 	}
 
 	/** Return whether {@code @PreAuthorize} is enforced for all methods of a contract. */
-	static boolean authorizesAll(ExportedContract exported, ListableBeanFactory beans) {
+	boolean authorizesAll(ExportedContract exported) {
 		Stream<Method> handlers = exported.contract()
 			.methods()
 			.stream()
 			.map((method) -> method.handler(exported.service()));
-		return beans.containsBean(INTERCEPTOR)
-				&& handlers.allMatch((handler) -> annotations(handler).isPresent(PRE_AUTHORIZE)
-						|| annotations(handler.getDeclaringClass()).isPresent(PRE_AUTHORIZE));
+		return this.enforced && handlers.allMatch((handler) -> annotations(handler).isPresent(PRE_AUTHORIZE)
+				|| annotations(handler.getDeclaringClass()).isPresent(PRE_AUTHORIZE));
 	}
 
 	private static boolean isChecked(ContractMethod method, Class<?> service) {

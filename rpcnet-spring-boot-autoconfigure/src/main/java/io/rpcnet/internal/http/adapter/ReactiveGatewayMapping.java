@@ -5,9 +5,10 @@ import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
-import org.springframework.context.ApplicationContext;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.server.RequestPath;
 import org.springframework.http.server.reactive.ServerHttpRequest;
@@ -46,38 +47,40 @@ public final class ReactiveGatewayMapping extends AbstractHandlerMapping {
 
 	private final ControllerPaths paths;
 
-	private final ApplicationContext application;
+	private final Predicate<ServerWebExchange> ownServer;
+
+	private final ObjectProvider<RouterFunctionMapping> routers;
 
 	private final Mono<WebHandler> handler = Mono.just(this::handle);
 
 	/**
 	 * Create the mapping.
-	 * @param application the context of the application's own web server. A separate
-	 * management server inherits this mapping, but must not offer it
+	 * @param ownServer tests whether a request has arrived at the application's own web
+	 * server. A separate management server inherits this mapping, but must not offer it
 	 */
 	public ReactiveGatewayMapping(HttpSettings settings, OfferedContracts contracts, HttpGateway gateway,
-			RequestHeadReader heads, ApplicationContext application) {
+			RequestHeadReader heads, Predicate<ServerWebExchange> ownServer,
+			ObjectProvider<RequestMappingInfoHandlerMapping> controllers, ObjectProvider<RouterFunctionMapping> routers,
+			ObjectProvider<WebFluxConfigurer> configurers) {
 		this.gateway = gateway;
 		this.heads = heads;
-		this.application = application;
+		this.ownServer = ownServer;
+		this.routers = routers;
 		this.paths = new ControllerPaths(settings, contracts, heads,
-				() -> application.getBeanProvider(RequestMappingInfoHandlerMapping.class)
-					.stream()
+				() -> controllers.stream()
 					.flatMap((mapping) -> mapping.getHandlerMethods().keySet().stream())
 					.flatMap((mapping) -> mapping.getPatternsCondition().getPatterns().stream()));
 		// Before router functions and controllers, which may have a mapping for all paths
 		setOrder(-2);
 		CorsMappings cors = new CorsMappings();
-		application.getBeanProvider(WebFluxConfigurer.class)
-			.orderedStream()
-			.forEach((configurer) -> configurer.addCorsMappings(cors));
+		configurers.orderedStream().forEach((configurer) -> configurer.addCorsMappings(cors));
 		setCorsConfigurations(cors.getCorsConfigurations());
 	}
 
 	@Override
 	protected Mono<?> getHandlerInternal(ServerWebExchange exchange) {
 		RequestPath path = exchange.getRequest().getPath();
-		if (exchange.getApplicationContext() != this.application || !this.paths.isLeftToGateway(path)) {
+		if (!this.ownServer.test(exchange) || !this.paths.isLeftToGateway(path)) {
 			return Mono.empty();
 		}
 		return this.paths.isOffered(path) ? this.handler
@@ -85,7 +88,7 @@ public final class ReactiveGatewayMapping extends AbstractHandlerMapping {
 	}
 
 	private Mono<Boolean> hasRoute(ServerWebExchange exchange) {
-		return Flux.fromStream(this.application.getBeanProvider(RouterFunctionMapping.class).stream())
+		return Flux.fromStream(this.routers.stream())
 			.mapNotNull(RouterFunctionMapping::getRouterFunction)
 			.concatMap((routes) -> routes.route(ServerRequest.create(exchange, List.of())))
 			.hasElements()

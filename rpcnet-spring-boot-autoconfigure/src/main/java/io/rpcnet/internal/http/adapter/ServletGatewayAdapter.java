@@ -16,10 +16,8 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.core.Ordered;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.async.WebAsyncUtils;
 import org.springframework.web.servlet.HandlerAdapter;
 import org.springframework.web.servlet.ModelAndView;
@@ -28,7 +26,6 @@ import org.springframework.web.util.ServletRequestPathUtils;
 import io.rpcnet.internal.http.HttpGateway;
 import io.rpcnet.internal.http.RequestHead;
 import io.rpcnet.internal.http.RequestHeadReader;
-import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.thread.RpcThreads;
 
 /**
@@ -55,11 +52,10 @@ public final class ServletGatewayAdapter implements HandlerAdapter, Ordered, Dis
 
 	private volatile boolean committedEarly;
 
-	public ServletGatewayAdapter(HttpGateway gateway, RequestHeadReader heads, BeanFactory beans) {
+	public ServletGatewayAdapter(HttpGateway gateway, RequestHeadReader heads, @Nullable ServletSecurity security) {
 		this.gateway = gateway;
 		this.heads = heads;
-		this.security = ClassUtils.isPresent(HttpTokens.CHAIN, getClass().getClassLoader()) ? new ServletSecurity(beans)
-				: null;
+		this.security = security;
 		this.writers = Executors.newCachedThreadPool(RpcThreads.ofStartingApplication().numbered("rpcnet-http-"));
 	}
 

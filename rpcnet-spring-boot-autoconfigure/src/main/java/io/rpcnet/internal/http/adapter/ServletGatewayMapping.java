@@ -11,6 +11,7 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.server.RequestPath;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.cors.CorsConfigurationSource;
@@ -45,6 +46,10 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 
 	private final ControllerPaths paths;
 
+	private final ObjectProvider<RequestMappingInfoHandlerMapping> controllers;
+
+	private final ObjectProvider<RouterFunctionMapping> routers;
+
 	private final Map<List<String>, Handler> handlers = new HashMap<>();
 
 	/** For forwarded calls, the OpenAPI document, and requests that name no method. */
@@ -56,7 +61,11 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 	 * interceptors also apply to calls; null if there is none
 	 */
 	public ServletGatewayMapping(HttpSettings settings, OfferedContracts contracts, RouteTable routes,
-			RequestHeadReader heads, ServletGatewayAdapter adapter, @Nullable AbstractHandlerMapping configured) {
+			RequestHeadReader heads, ServletGatewayAdapter adapter, @Nullable AbstractHandlerMapping configured,
+			ObjectProvider<RequestMappingInfoHandlerMapping> controllers,
+			ObjectProvider<RouterFunctionMapping> routers) {
+		this.controllers = controllers;
+		this.routers = routers;
 		this.heads = heads;
 		this.paths = new ControllerPaths(settings, contracts, heads, this::controllerPatterns);
 		this.other = new Handler(adapter, ClassUtils.getMethod(ServletGatewayAdapter.class, "handle",
@@ -104,8 +113,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 	}
 
 	private Stream<PathPattern> controllerPatterns() {
-		return obtainApplicationContext().getBeanProvider(RequestMappingInfoHandlerMapping.class)
-			.stream()
+		return this.controllers.stream()
 			.flatMap((mapping) -> mapping.getHandlerMethods().keySet().stream())
 			.flatMap((mapping) -> Stream.ofNullable(mapping.getPathPatternsCondition()))
 			.flatMap((condition) -> condition.getPatterns().stream());
@@ -137,8 +145,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 
 	private boolean hasRoute(HttpServletRequest request) {
 		try {
-			return obtainApplicationContext().getBeanProvider(RouterFunctionMapping.class)
-				.stream()
+			return this.routers.stream()
 				.flatMap((mapping) -> Stream.ofNullable(mapping.getRouterFunction()))
 				.anyMatch((routes) -> routes.route(ServerRequest.create(request, List.of())).isPresent());
 		}

@@ -1,13 +1,11 @@
 package io.rpcnet.internal.http.adapter;
 
 import java.security.Principal;
-import java.util.List;
 import java.util.function.Supplier;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.core.ResolvableType;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.security.authorization.AuthenticatedAuthorizationManager;
 import org.springframework.security.authorization.AuthorizationManager;
 import org.springframework.security.authorization.AuthorizationManagerFactory;
@@ -28,7 +26,7 @@ import io.rpcnet.RpcStatus;
  * Connects calls on Spring MVC with Spring Security's filter chain. Needs Spring
  * Security's web support on the classpath.
  */
-final class ServletSecurity {
+public final class ServletSecurity {
 
 	/** The application's own {@code authenticated()} rule. */
 	private final Supplier<AuthorizationManager<? super RequestAuthorizationContext>> rule;
@@ -37,23 +35,24 @@ final class ServletSecurity {
 
 	private final SecurityContextRepository attributes = new RequestAttributeSecurityContextRepository();
 
-	ServletSecurity(BeanFactory beans) {
-		this.rule = SingletonSupplier
-			.<AuthorizationManager<? super RequestAuthorizationContext>>of(() -> findRule(beans))::obtain;
-		this.holder = beans.getBeanProvider(SecurityContextHolderStrategy.class)
-			.getIfUnique(SecurityContextHolder::getContextHolderStrategy);
+	public ServletSecurity(ObjectProvider<SecurityContextHolderStrategy> holder,
+			ObjectProvider<AuthorizationManagerFactory<RequestAuthorizationContext>> forRequests,
+			ObjectProvider<AuthorizationManagerFactory<Object>> general) {
+		this.rule = SingletonSupplier.<AuthorizationManager<? super RequestAuthorizationContext>>of(
+				() -> findRule(forRequests, general))::obtain;
+		this.holder = holder.getIfUnique(SecurityContextHolder::getContextHolderStrategy);
 	}
 
 	// As authorizeHttpRequests finds it
-	private static AuthorizationManager<? super RequestAuthorizationContext> findRule(BeanFactory beans) {
-		for (Class<?> context : List.of(RequestAuthorizationContext.class, Object.class)) {
-			AuthorizationManagerFactory<? super RequestAuthorizationContext> factory = beans
-				.<AuthorizationManagerFactory<? super RequestAuthorizationContext>>getBeanProvider(
-						ResolvableType.forClassWithGenerics(AuthorizationManagerFactory.class, context))
-				.getIfAvailable();
-			if (factory != null) {
-				return factory.authenticated();
-			}
+	private static AuthorizationManager<? super RequestAuthorizationContext> findRule(
+			ObjectProvider<AuthorizationManagerFactory<RequestAuthorizationContext>> forRequests,
+			ObjectProvider<AuthorizationManagerFactory<Object>> general) {
+		AuthorizationManagerFactory<? super RequestAuthorizationContext> factory = forRequests.getIfAvailable();
+		if (factory == null) {
+			factory = general.getIfAvailable();
+		}
+		if (factory != null) {
+			return factory.authenticated();
 		}
 		return AuthenticatedAuthorizationManager.authenticated();
 	}
