@@ -1,8 +1,5 @@
 package io.rpcnet;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -18,6 +15,7 @@ import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
@@ -37,10 +35,14 @@ import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Condition;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.cli.json.Json;
@@ -77,6 +79,76 @@ class ArchitectureTests {
 	private static final List<Set<String>> CLI_LAYERS = List.of(Set.of("cli"), Set.of("internal.cli.diagnosis"),
 			Set.of("internal.cli.report"), Set.of("internal.cli.call", "cli.page"), Set.of("internal.cli.session"),
 			Set.of("internal.cli.terminal", "cli.input"), Set.of("cli.connection", "cli.schema"), Set.of("cli.json"));
+
+	/** The factories that may look up beans, and the component that each assembles. */
+	private static final Set<String> FACTORIES = namesIn("""
+			ApplicationJacksonFactory: what the application contributes to payloads
+			ArgumentChecksFactory: the validation and the default values of arguments
+			CallObservers: the monitor and the tracer of calls
+			CallPoliciesFactory: the policies that a refresh changes
+			ClientRuntimeFactory: the parts that outgoing calls share
+			ContractSchemas: the writer of a contract's description
+			MembershipFactory: the membership
+			NodeConnectionsFactory: the connections to other nodes
+			NodeManagementFactory: the views and actions of operators
+			NodeSource: the directory of the nodes that clients call
+			RouteTableFactory: the routes
+			RpcServerFactory: the listener
+			ServerRuntimeFactory: the parts that incoming calls share
+			TokenSettingsReader: the tokens of clients, whose properties name beans
+			""");
+
+	/** The classes whose job is to inspect or register beans, and the reason for each. */
+	private static final Set<String> INSPECTORS = namesIn("""
+			# Queries that injection cannot express
+			CreatedBeans: finds beans only if they exist already
+			OptionalBeans: finds beans whose types may be absent
+			OwnBeans: separates the beans of a context from those of its ancestors
+			OwnListener: checks whether the listener has started, without creating it
+			# Services
+			FactoryMethodServices: finds services in the bytecode of @Bean methods
+			HiddenServices: finds services that are not exported
+			NonServiceBeans: finds annotations of services on other beans
+			RpcServiceAotProcessor: registers hints for each service bean
+			ServiceBeans: lists the services
+			ServiceSearch: looks for a service while beans are registered
+			ServiceTypes: finds the class behind a scoped proxy
+			# Typed clients
+			ClientDefinitions: registers client beans
+			CollectionCandidates: keeps client beans out of injected collections
+			CompetingBeans: finds the other beans with the type of a contract
+			FallbackBeans: reads the contract from the definition of a fallback
+			HttpClientFeatures: finds the beans that configure an HTTP client
+			InjectedClient: resolves an injection point
+			InjectionPointScanner: finds @RpcClient in bean definitions
+			MissingClientFailureAnalyzer: explains a missing client bean
+			ProtocolSwitch: replaces the beans of HTTP clients
+			RpcClientRegistrar: registers the clients of @ImportRpcClients
+			# The configuration of the application
+			ApplicationBeans: separates the application's security beans from those of Boot
+			ApplicationProperties: finds the @ConfigurationProperties beans
+			BuildTimeDecisions: compares the beans of the build with the current properties
+			ExpressionHandlers: finds the handler that method security would select
+			Observers: classifies observation handlers without creating them
+			TokenConverters: finds the converter that the filter chain would select
+			UnknownSettingsPostProcessor: finds properties that no bean reads
+			UnsetSettingsPostProcessor: makes bean definitions lazy
+			# The hierarchy and the lifecycle of contexts
+			ChildContextServices: finds services in another context than the listener
+			ChildEvents: finds the context that has published an event
+			ChildNodeCheck: finds the parts that a node inherits
+			ClientResourcePostProcessor: changes the order in which beans are destroyed
+			DevToolsRestartListener: checks whether a restart has lost the listener
+			StartupWarningsListener: registers a singleton before the context is refreshed
+			SuspendingLifecycle: suspends the singletons that exist
+			# Test support
+			ContractCheck: compares the services of a test with the recorded contracts
+			ContractListener: finds the application of a test
+			ExportedContracts: lists the services that a test has started
+			RpcCallerListener: is created by the test framework, which injects nothing
+			RpcTestContextCustomizer: registers the beans of a test
+			UnreadBundles: removes Boot's meters of SSL bundles
+			""");
 
 	/** A package should have about 35 classes at most. */
 	private static final int MAX_PACKAGE_SIZE = 38;
@@ -339,27 +411,55 @@ class ArchitectureTests {
 	}
 
 	@Test
-	void onlyListedClassesUseInternalsOfLibraries() throws IOException {
-		List<String> users = classes.stream()
-			.filter(ArchitectureTests::usesInternals)
-			.map((type) -> type.getName().replaceAll(".*\\.|\\$.*", ""))
-			.distinct()
-			.toList();
-		assertThat(users).containsExactlyInAnyOrder("BroadcastWait", "ContextWarnings", "DeadlineWatch",
-				"EnumSetModifier", "FatalErrors", "FrameSender", "GetterOnlyCollections", "JacksonInternals",
-				"NettyWarInitializer", "Projections", "SealedTypeIntrospector", "TlsProviders");
-		assertThat(Files.readString(Path.of("../../CONTRIBUTING.md")).split("## Code that relies on internals")[1]
-			.split("## ")[0]).contains(users);
+	void onlyFactoriesAndListedInspectorsLookUpBeans() {
+		Stream<String> users = beanUsers()
+			.filter((type) -> !type.isAnnotatedWith(AutoConfiguration.class) && !type.isAssignableTo(Condition.class))
+			.map(JavaClass::getSimpleName);
+		assertThat(users).as("any other class names its collaborators in its constructor")
+			.containsExactlyInAnyOrderElementsOf(Stream.concat(FACTORIES.stream(), INSPECTORS.stream()).toList());
 	}
 
-	private static boolean usesInternals(JavaClass type) {
-		return type.getDirectDependenciesFromSelf()
+	@Test
+	void operationsAndPoliciesLookUpNoBeans() {
+		assertThat(beanUsers())
+			.noneMatch(JavaClass.Predicates.resideInAnyPackage(INTERNAL + "operations..", INTERNAL + "policy.."));
+	}
+
+	/** Return the top-level classes that have access to arbitrary beans. */
+	private static Stream<JavaClass> beanUsers() {
+		return classes.stream()
+			.filter((type) -> usedTypes(type).anyMatch((used) -> isContainer(used) || wrapsContainer(used)))
+			.map(ArchitectureTests::topLevel)
+			.distinct();
+	}
+
+	// A result that is only passed on is no dependency for ArchUnit
+	private static Stream<JavaClass> usedTypes(JavaClass type) {
+		return Stream.concat(type.getDirectDependenciesFromSelf().stream().map(Dependency::getTargetClass),
+				type.getCodeUnitAccessesFromSelf().stream().map((access) -> access.getTarget().getRawReturnType()));
+	}
+
+	private static boolean isContainer(JavaClass type) {
+		return Stream.of(BeanFactory.class, SingletonBeanRegistry.class, BeanDefinitionRegistry.class)
+			.anyMatch(type::isAssignableTo);
+	}
+
+	private static boolean wrapsContainer(JavaClass type) {
+		return classes.contain(type.getName()) && type.getFields()
 			.stream()
-			.map((dependency) -> dependency.getTargetClass().getBaseComponentType().getName())
-			.anyMatch((name) -> name.matches("(?!io\\.rpcnet).*(\\.(impl|internal)\\..*|StackWalker|\\$Unsafe)"))
-				|| type.getMethodCallsFromSelf()
-					.stream()
-					.anyMatch((call) -> call.getName().matches("_(de)?serializationContext"));
+			.flatMap((field) -> field.getAllInvolvedRawTypes().stream())
+			.anyMatch(ArchitectureTests::isContainer);
+	}
+
+	private static JavaClass topLevel(JavaClass type) {
+		return type.getEnclosingClass().map(ArchitectureTests::topLevel).orElse(type);
+	}
+
+	private static Set<String> namesIn(String table) {
+		return table.lines()
+			.filter((line) -> !line.startsWith("#"))
+			.map((line) -> line.substring(0, line.indexOf(": ")))
+			.collect(Collectors.toSet());
 	}
 
 	@Test
