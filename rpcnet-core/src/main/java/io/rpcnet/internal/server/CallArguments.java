@@ -8,14 +8,17 @@ import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
- * Reads the arguments of a call from its request, in the call's {@link CallScope}.
+ * Reads the arguments of a call from its request and encodes its results, in the call's
+ * {@link CallScope}.
  */
 final class CallArguments {
 
@@ -42,7 +45,7 @@ final class CallArguments {
 			call.codec().arguments().decode(values, call.argumentForm(), arguments);
 		}
 		catch (RpcException ex) {
-			throw call.log(ex);
+			throw ServerFailures.logCodecFailure(call, ex);
 		}
 		call.acceptArguments();
 		int context = method.contextPosition();
@@ -90,6 +93,34 @@ final class CallArguments {
 		// An empty first payload is an item only if others follow
 		return rest.switchOnFirst(
 				(signal, all) -> signal.hasValue() ? all.startWith(OwnedPayload.of(Unpooled.EMPTY_BUFFER)) : all);
+	}
+
+	/** Return whether serializing a result may read files, which event loops must not. */
+	static boolean hasFileResults(ServerCall call) {
+		return MethodCodec.readsFiles(call.codec().result());
+	}
+
+	/** Encode the result or an item. Return null if the method has none. */
+	static @Nullable Payload encodeResult(ServerCall call, Object result) {
+		ValueCodec results = call.codec().result();
+		if (results == null) {
+			return null;
+		}
+		ByteBuf data = (result instanceof ScopedHandler.Encoded encoded) ? encoded.data()
+				: encodeValue(call, results, result);
+		return OwnedPayload.of(call.recordResponse(data));
+	}
+
+	@SuppressWarnings("try")
+	static ByteBuf encodeValue(ServerCall call, ValueCodec codec, Object value) {
+		try (RpcContext.Scope scope = CallScope.enter(call)) {
+			try {
+				return codec.encode(value);
+			}
+			catch (RpcException ex) {
+				throw ServerFailures.logCodecFailure(call, ex);
+			}
+		}
 	}
 
 }

@@ -10,6 +10,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.context.ThreadLocals;
+import io.rpcnet.internal.security.CallerContexts;
 
 /**
  * Gives a thread the context of one incoming call while it runs application code for that
@@ -47,11 +48,45 @@ final class CallScope implements RpcContext.Scope {
 	}
 
 	/**
+	 * Open the scope of an interceptor or the handler. Its values also apply to the code
+	 * that follows, such as serializers.
+	 * @param values its Reactor context
+	 */
+	static RpcContext.Scope enter(ServerCall call, ContextView values, Owner owner) {
+		call.setValues(values);
+		return open(call, values, owner);
+	}
+
+	/** Open the scope of a call, unless the thread is in it. */
+	static RpcContext.Scope enter(ServerCall call) {
+		return isEntered(call) ? NONE : open(call, call.values(), Owner.ANY);
+	}
+
+	/** Open the scope of a call, or only set its MDC keys if that is impossible. */
+	static RpcContext.Scope enterQuietly(ServerCall call) {
+		try {
+			if (call.hasContext()) {
+				return enter(call);
+			}
+		}
+		catch (Throwable ex) {
+			// The same failure ends the call where a handler or a serializer is entered
+		}
+		return call.labels().log(call.requestId());
+	}
+
+	// Between operators, automatic propagation removes the values of inner interceptors
+	private static boolean isEntered(ServerCall call) {
+		return InternalRpcContext.isEntered(call.context())
+				&& !(call.isIntercepted() && Hooks.isAutomaticContextPropagationEnabled());
+	}
+
+	/**
 	 * Open a scope, to be closed on the same thread. Throws what the application's
 	 * accessors or its tracer throw. Closing the scope only logs that.
 	 * @param values the Reactor context of the code that runs next
 	 */
-	static RpcContext.Scope open(ServerCall call, ContextView values, Owner owner) {
+	private static RpcContext.Scope open(ServerCall call, ContextView values, Owner owner) {
 		RpcContext context = call.context();
 		boolean nested = InternalRpcContext.isEntered(context);
 		CallScope scope = new CallScope(InternalRpcContext.enter(context, owner == Owner.APPLICATION));
@@ -77,7 +112,10 @@ final class CallScope implements RpcContext.Scope {
 				InternalRpcContext.renewMdc(call.context());
 			}
 		}
-		this.security = call.setSecurity(idle);
+		CallerContexts contexts = call.runtime().contexts();
+		if (contexts != null) {
+			this.security = contexts.set(call.caller(), idle);
+		}
 		CallSpan span = call.span();
 		if (span != null && !nested) {
 			this.traced = span.makeCurrent();

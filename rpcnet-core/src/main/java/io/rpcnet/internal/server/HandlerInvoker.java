@@ -91,7 +91,7 @@ final class HandlerInvoker {
 	// code
 	@SuppressWarnings("try")
 	private static void invokeReactive(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
-		try (RpcContext.Scope scope = call.enter(subscriber.currentContext(), CallScope.Owner.ANY)) {
+		try (RpcContext.Scope scope = CallScope.enter(call, subscriber.currentContext(), CallScope.Owner.ANY)) {
 			call.serviceMethod().publisher(call.invoke(CallArguments.read(call, payload))).subscribe(subscriber);
 		}
 	}

@@ -132,7 +132,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		Object result = null;
 		Throwable failure = null;
 		try {
-			scope = this.call.enter(this.sink.contextView(), owner());
+			scope = CallScope.enter(this.call, this.sink.contextView(), owner());
 			result = this.handler.call();
 		}
 		catch (Throwable ex) {

@@ -52,8 +52,9 @@ final class ScopedFlux<T> extends Flux<T> {
 	@Override
 	@SuppressWarnings("try")
 	public void subscribe(CoreSubscriber<? super T> actual) {
-		try (RpcContext.Scope scope = this.step ? this.call.enter(actual.currentContext(), CallScope.Owner.ANY)
-				: this.call.enter()) {
+		try (RpcContext.Scope scope = this.step
+				? CallScope.enter(this.call, actual.currentContext(), CallScope.Owner.ANY)
+				: CallScope.enter(this.call)) {
 			items().subscribe(new Signals<>(this.call, actual));
 		}
 	}
@@ -89,7 +90,7 @@ final class ScopedFlux<T> extends Flux<T> {
 
 		@Override
 		public void request(long n) {
-			try (RpcContext.Scope scope = this.call.enter()) {
+			try (RpcContext.Scope scope = CallScope.enter(this.call)) {
 				this.upstream.request(n);
 			}
 		}
@@ -97,7 +98,7 @@ final class ScopedFlux<T> extends Flux<T> {
 		@Override
 		public void cancel() {
 			this.cancelled = true;
-			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+			try (RpcContext.Scope scope = CallScope.enterQuietly(this.call)) {
 				this.upstream.cancel();
 			}
 		}
@@ -108,7 +109,7 @@ final class ScopedFlux<T> extends Flux<T> {
 			if (item instanceof ByteBuf && this.cancelled && this.call.discard(item)) {
 				return;
 			}
-			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+			try (RpcContext.Scope scope = CallScope.enterQuietly(this.call)) {
 				actual().onNext(item);
 			}
 		}
@@ -119,14 +120,14 @@ final class ScopedFlux<T> extends Flux<T> {
 			if (this.call.hasFailedWith(failure)) {
 				return;
 			}
-			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+			try (RpcContext.Scope scope = CallScope.enterQuietly(this.call)) {
 				actual().onError(failure);
 			}
 		}
 
 		@Override
 		public void onComplete() {
-			try (RpcContext.Scope scope = this.call.enterQuietly()) {
+			try (RpcContext.Scope scope = CallScope.enterQuietly(this.call)) {
 				actual().onComplete();
 			}
 		}

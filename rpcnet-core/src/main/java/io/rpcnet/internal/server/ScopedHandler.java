@@ -97,7 +97,7 @@ final class ScopedHandler {
 		if (codec == null || value instanceof ByteBuf || this.call.isOneWay()) {
 			return value;
 		}
-		ByteBuf data = this.call.encodeValue(codec, value);
+		ByteBuf data = CallArguments.encodeValue(this.call, codec, value);
 		if (!data.isDirect() && !data.alloc().isDirectBufferPooled()) {
 			return new Encoded(data);
 		}

@@ -5,12 +5,10 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
-import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -20,7 +18,6 @@ import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
@@ -40,7 +37,6 @@ import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.CallMetadata;
-import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.service.RpcServerInterceptor;
 
@@ -193,14 +189,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return ((remaining != null) ? Deadlines.limit(verified, remaining, this::deadlineExceeded) : verified).then();
 	}
 
-	/**
-	 * Set the security context of this thread to that of the caller.
-	 * @param ownsThread whether the thread does nothing else until the scope is closed
-	 * @return the scope, to be closed on the same thread, or null without Spring Security
-	 */
-	RpcContext.@Nullable Scope setSecurity(boolean ownsThread) {
-		CallerContexts contexts = this.runtime.contexts();
-		return (contexts != null) ? contexts.set(this.caller, ownsThread) : null;
+	Caller caller() {
+		return this.caller;
 	}
 
 	/**
@@ -235,6 +225,11 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	@Override
 	ServiceMethod serviceMethod() {
 		return opened(this.method);
+	}
+
+	/** Return the called method, or null if the route is unknown. */
+	@Nullable ServiceMethod knownMethod() {
+		return this.method;
 	}
 
 	MethodCodec codec() {
@@ -301,51 +296,21 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.inherited;
 	}
 
-	/**
-	 * Open the {@link CallScope} of an interceptor or the handler. Its values also apply
-	 * to the code that follows, such as serializers.
-	 * @param reactor its Reactor context
-	 */
-	RpcContext.Scope enter(ContextView reactor, CallScope.Owner owner) {
-		this.values = reactor;
-		return CallScope.open(this, reactor, owner);
+	ContextView values() {
+		return this.values;
 	}
 
-	/** Open the {@link CallScope} of this call, unless the thread is in it. */
-	RpcContext.Scope enter() {
-		return isEntered() ? CallScope.NONE : CallScope.open(this, this.values, CallScope.Owner.ANY);
+	void setValues(ContextView values) {
+		this.values = values;
+	}
+
+	boolean hasContext() {
+		return this.context != null;
 	}
 
 	@Override
 	public RpcContext.Scope enterQuietly() {
-		try {
-			if (this.context != null) {
-				return enter();
-			}
-		}
-		catch (Throwable ex) {
-			// The same failure ends the call where a handler or a serializer is entered
-		}
-		return labels().log(requestId());
-	}
-
-	// Between operators, automatic propagation removes the values of inner interceptors
-	private boolean isEntered() {
-		return InternalRpcContext.isEntered(context())
-				&& !(isIntercepted() && Hooks.isAutomaticContextPropagationEnabled());
-	}
-
-	/**
-	 * Encode the result or an item. Return null if the method has none.
-	 */
-	@Nullable Payload encodeResult(Object result) {
-		ValueCodec results = codec().result();
-		if (results == null) {
-			return null;
-		}
-		ByteBuf data = (result instanceof ScopedHandler.Encoded encoded) ? encoded.data()
-				: encodeValue(results, result);
-		return OwnedPayload.of(recordResponse(data));
+		return CallScope.enterQuietly(this);
 	}
 
 	/** Record that the arguments are read, so that the handler is invoked next. */
@@ -456,28 +421,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.scoped;
 	}
 
-	/** Return whether serializing a result may read files, which event loops must not. */
-	boolean hasFileResults() {
-		return MethodCodec.readsFiles(codec().result());
-	}
-
-	@SuppressWarnings("try")
-	ByteBuf encodeValue(ValueCodec codec, Object value) {
-		try (RpcContext.Scope scope = enter()) {
-			try {
-				return codec.encode(value);
-			}
-			catch (RpcException ex) {
-				throw log(ex);
-			}
-		}
-	}
-
-	/** Log why a payload could not be encoded or decoded. Call in the call's scope. */
-	RpcException log(RpcException failure) {
-		return this.runtime.failures().log(failure, this);
-	}
-
 	/**
 	 * Record that the caller's stream failed, and return the failure for the handler.
 	 */
@@ -495,32 +438,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 				"The deadline of the call to '%s' has passed, so the server has stopped working on it."
 					.formatted(route()));
-	}
-
-	/**
-	 * Return a failure with the status that the caller receives, as interceptors see it.
-	 * An error that has aborted the response becomes a cancellation: only the response
-	 * maps and logs it, possibly on another thread.
-	 */
-	RpcException mapFailure(Throwable failure) {
-		return hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
-				: mapFinalFailure(failure);
-	}
-
-	/** Map the failure that ends the call, and log it if it is unexpected. */
-	@SuppressWarnings("try")
-	RpcException mapFinalFailure(Throwable failure) {
-		try (RpcContext.Scope scope = enterQuietly()) {
-			return this.runtime.failures().map(failure, this.method, this);
-		}
-	}
-
-	/** Return the details of a failure as JSON, or null if none are sent. */
-	@SuppressWarnings("try")
-	@Nullable String details(RpcException failure) {
-		try (RpcContext.Scope scope = enterQuietly()) {
-			return this.runtime.failures().details(failure, this.method, this);
-		}
 	}
 
 	@Override

@@ -19,7 +19,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
 final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 
 	private ServerCallFlux(ServerCall call, Flux<Object> results) {
-		super(call, call.hasFileResults() ? results.publishOn(RpcScheduler.PAYLOADS.get(), 1) : results);
+		super(call, CallArguments.hasFileResults(call) ? results.publishOn(RpcScheduler.PAYLOADS.get(), 1) : results);
 	}
 
 	/**
@@ -37,7 +37,7 @@ final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 
 	private static Flux<Object> handlerResults(ServerCall call, Supplier<@Nullable Object[]> arguments) {
 		Flux<Object> results = HandlerInvoker.results(call, arguments).doOnCancel(call::abandon);
-		return withDeadline(call, results, Duration.ZERO).onErrorMap(call::mapFailure);
+		return withDeadline(call, results, Duration.ZERO).onErrorMap((failure) -> ServerFailures.map(call, failure));
 	}
 
 	private static Flux<Object> withDeadline(ServerCall call, Flux<Object> results, Duration grace) {
@@ -52,7 +52,7 @@ final class ServerCallFlux extends CallFlux<ServerCall, Object, Payload> {
 
 	@Override
 	protected @Nullable Payload item(Object item) {
-		Payload payload = this.call.encodeResult(item);
+		Payload payload = CallArguments.encodeResult(this.call, item);
 		if (payload != null) {
 			this.call.recordItem();
 		}

@@ -104,7 +104,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 	@Override
 	@SuppressWarnings("try")
 	protected final void cancelSource(@Nullable Subscription source) {
-		try (RpcContext.Scope scope = this.call.enterQuietly()) {
+		try (RpcContext.Scope scope = CallScope.enterQuietly(this.call)) {
 			super.cancelSource(source);
 		}
 	}
@@ -128,7 +128,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 
 		@Override
 		protected void begin(long now) {
-			if (this.call.hasFileResults()) {
+			if (CallArguments.hasFileResults(this.call)) {
 				intercepted().flatMap((file) -> Mono.just(file).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
 					.subscribe(this);
 			}
@@ -159,7 +159,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 
 		@Override
 		protected @Nullable Payload result(Object item) {
-			Payload response = this.call.isOneWay() ? null : this.call.encodeResult(item);
+			Payload response = this.call.isOneWay() ? null : CallArguments.encodeResult(this.call, item);
 			this.call.end(null, null);
 			return response;
 		}
@@ -201,7 +201,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 			// The call cancels the handler's future before it cancels the interceptors
 			boolean cancelled = failure instanceof CancellationException && this.call.isAbandoned();
 			return cancelled ? new RpcException(RpcStatus.CANCELLED, "The call was cancelled.", failure)
-					: this.call.mapFailure(failure);
+					: ServerFailures.map(this.call, failure);
 		}
 
 	}

@@ -41,7 +41,38 @@ final class ServerFailures {
 			return failOneWay(call, failure);
 		}
 		RpcException mapped = end(call, failure);
-		return WireErrors.encode(mapped, call.requestId(), call.details(mapped), origin(call, mapped));
+		return WireErrors.encode(mapped, call.requestId(), details(call, mapped), origin(call, mapped));
+	}
+
+	/**
+	 * Return a failure with the status that the caller receives, as interceptors see it.
+	 * An error that has aborted the response becomes a cancellation: only the response
+	 * maps and logs it, possibly on another thread.
+	 */
+	static RpcException map(ServerCall call, Throwable failure) {
+		return call.hasFailedWith(failure) ? new RpcException(RpcStatus.CANCELLED, "The call has failed.", failure)
+				: mapFinal(call, failure);
+	}
+
+	/** Map the failure that ends the call, and log it if it is unexpected. */
+	@SuppressWarnings("try")
+	private static RpcException mapFinal(ServerCall call, Throwable failure) {
+		try (RpcContext.Scope scope = CallScope.enterQuietly(call)) {
+			return call.runtime().failures().map(failure, call.knownMethod(), call);
+		}
+	}
+
+	/** Return the details of a failure as JSON, or null if none are sent. */
+	@SuppressWarnings("try")
+	private static @Nullable String details(ServerCall call, RpcException failure) {
+		try (RpcContext.Scope scope = CallScope.enterQuietly(call)) {
+			return call.runtime().failures().details(failure, call.knownMethod(), call);
+		}
+	}
+
+	/** Log why a payload could not be encoded or decoded. Call in the call's scope. */
+	static RpcException logCodecFailure(ServerCall call, RpcException failure) {
+		return call.runtime().failures().log(failure, call);
 	}
 
 	private static FailureOrigin origin(ServerCall call, RpcException failure) {
@@ -116,7 +147,7 @@ final class ServerFailures {
 	}
 
 	private static RpcException end(ServerCall call, Throwable failure) {
-		RpcException mapped = call.mapFinalFailure(failure);
+		RpcException mapped = mapFinal(call, failure);
 		// The gate reports the callers that it does not admit
 		if (call.end(mapped.status(), mapped) && call.isAdmitted() && AccessFailures.isRejection(mapped)) {
 			reportAccessDenied(call, mapped.status());
@@ -143,7 +174,7 @@ final class ServerFailures {
 	 */
 	@SuppressWarnings("try")
 	static void logLate(ServerCall call, Throwable failure) {
-		try (RpcContext.Scope scope = call.enterQuietly()) {
+		try (RpcContext.Scope scope = CallScope.enterQuietly(call)) {
 			Throwable thrown = UserCodeErrors.described(Exceptions.unwrap(failure));
 			boolean unexpected = call.isAbandoned() && Causes.of(thrown).noneMatch(ServerFailures::isCancellation);
 			logger.atLevel(unexpected ? Level.WARN : Level.DEBUG)

@@ -39,7 +39,7 @@ final class ServerInterceptors {
 		}
 		RpcServerInterceptor interceptor = interceptors.get(index);
 		return ScopedFlux.ofStep(call, () -> interceptor.intercept(call, () -> apply(call, index + 1, handler)))
-			.onErrorMap(call::mapFailure);
+			.onErrorMap((failure) -> ServerFailures.map(call, failure));
 	}
 
 }

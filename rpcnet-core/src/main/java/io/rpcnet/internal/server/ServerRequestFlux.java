@@ -32,7 +32,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 			return item;
 		}
 		catch (RpcException ex) {
-			throw this.call.log(ex);
+			throw ServerFailures.logCodecFailure(this.call, ex);
 		}
 		finally {
 			payload.release();
@@ -41,7 +41,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 
 	@Override
 	public Throwable failure(Throwable failure) {
-		return this.call.mapFailure(failure);
+		return ServerFailures.map(this.call, failure);
 	}
 
 }
