@@ -40,14 +40,6 @@ public record CallFailure(RpcStatus status, Reason reason, String subject, @Null
 		return status == RpcStatus.INVALID_ARGUMENT && Causes.find(cause, JacksonException.class) != null;
 	}
 
-	/** Return the property that the message of a rejection names, or an empty string. */
-	public static String property(@Nullable Throwable rejection) {
-		String message = (rejection != null) ? String.valueOf(rejection.getMessage()) : "";
-		int start = message.indexOf("'rpcnet.") + 1;
-		int end = message.indexOf('\'', start);
-		return (start > 0 && end > 0) ? message.substring(start, end) : "";
-	}
-
 	/** The kinds of failure. The CLI reads their names, so they must not change. */
 	public enum Reason {
 

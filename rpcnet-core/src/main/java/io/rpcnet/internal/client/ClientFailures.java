@@ -18,6 +18,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.log.Causes;
+import io.rpcnet.internal.wire.RemoteMessages;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -153,7 +154,7 @@ final class ClientFailures {
 		// The called node decides who may read its messages
 		return remote
 				? new CallFailure(status, Reason.REMOTE,
-						(status != RpcStatus.RESOURCE_EXHAUSTED) ? "" : CallFailure.property(cause), null)
+						(status != RpcStatus.RESOURCE_EXHAUSTED) ? "" : RemoteMessages.limit(cause), null)
 				: classifyLocal(call, status, cause);
 	}
 

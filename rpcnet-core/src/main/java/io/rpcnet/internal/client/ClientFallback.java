@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import org.slf4j.LoggerFactory;
@@ -30,10 +29,10 @@ import io.rpcnet.internal.client.context.StageContext;
 import io.rpcnet.internal.codec.UnwritableValueException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
-import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.RemoteMessages;
 
 /**
  * Applies the {@link RpcFallback} of a contract to its failed calls.
@@ -71,16 +70,17 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	private static boolean isOfService(RpcException failure) {
 		return switch (failure.status()) {
 			case UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED, ABORTED -> true;
-			case RESOURCE_EXHAUSTED ->
-				!FrameLimits.isExcess(failure, FrameLimits.SERVER) || isOversizedFileResult(failure);
+			case RESOURCE_EXHAUSTED -> !isOversizedRequest(failure);
 			case INTERNAL -> !Causes.include(failure, UnwritableValueException.class);
 			default -> false;
 		};
 	}
 
-	// The sender of oversized files names the limits of both sides
-	private static boolean isOversizedFileResult(RpcException failure) {
-		return FrameLimits.isExcess(failure, FrameLimits.CLIENT) && failure.getCause() instanceof RSocketErrorException;
+	// A server whose result has oversized files names the limits of both sides
+	private static boolean isOversizedRequest(RpcException failure) {
+		return Causes.include(failure, UnwritableValueException.class)
+				|| (RemoteMessages.exceedsServerPayloadLimit(failure)
+						&& !RemoteMessages.exceedsClientPayloadLimit(failure));
 	}
 
 	/**

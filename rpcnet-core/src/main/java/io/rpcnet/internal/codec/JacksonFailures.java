@@ -44,9 +44,9 @@ record JacksonFailures(String mimeType, String type) {
 
 	RpcException unwritable(JacksonException cause) {
 		if (Causes.include(cause, FileTypes.TooLargeException.class)) {
-			return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+			return new UnwritableValueException(new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 					"The files in a value of type %s exceed the payload limit: send them as a stream of bytes, or raise 'rpcnet.server.max-payload-size' and 'rpcnet.client.max-payload-size' on both sides."
-						.formatted(this.type));
+						.formatted(this.type)));
 		}
 		if (isTooDeep(cause)) {
 			return new UnwritableValueException(tooDeep(RpcStatus.INTERNAL, cause));

@@ -128,17 +128,6 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 		return null;
 	}
 
-	/**
-	 * Return whether a failure reports a payload that was too large for its receiver.
-	 * Released nodes send it with the general status and type, so only the name of the
-	 * property in the message of {@link #excess} identifies it.
-	 * @param prefix {@link #SERVER} for a request, or {@link #CLIENT} for a response
-	 */
-	public static boolean isExcess(RpcException failure, String prefix) {
-		return !failure.isRetryable()
-				&& String.valueOf(failure.getMessage()).contains("'" + prefix + MAX_PAYLOAD + "'");
-	}
-
 	RpcException tooMuchMetadata(String subject) {
 		return exhausted("%s has more than %d bytes of metadata: send less, or raise '%s' on the receiver."
 			.formatted(subject, this.maxMetadata, metadataKey()), false);

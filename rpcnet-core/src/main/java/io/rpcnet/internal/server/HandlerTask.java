@@ -21,6 +21,9 @@ import io.rpcnet.internal.server.route.ServiceMethod;
  */
 final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Sheddable {
 
+	/** The property that limits how many tasks run at a time. */
+	static final String MAX_THREADS = "rpcnet.server.handlers.max-threads";
+
 	private static final int QUEUED = 0;
 
 	private static final int RUNNING = 1;
@@ -105,7 +108,8 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		if (compareAndSet(QUEUED, DONE)) {
 			this.sink.error(this.call.context().isExpired() ? this.call.deadlineExceeded()
 					: this.call.reject("The server is overloaded, and would not finish the call to '"
-							+ this.call.route() + "' before its deadline: try again later, or on another node."));
+							+ this.call.route() + "' before its deadline: try again later, or on another node.",
+							MAX_THREADS));
 		}
 	}
 

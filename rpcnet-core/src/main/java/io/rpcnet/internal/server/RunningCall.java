@@ -16,6 +16,7 @@ import io.rpcnet.internal.security.HiddenCaller;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.ServiceMethod;
+import io.rpcnet.internal.wire.LimitException;
 
 /**
  * The part of a {@link ServerCall} that tracks the work of its handler: the slots that it
@@ -163,7 +164,7 @@ abstract class RunningCall extends MonitoredServerCall {
 		}
 		HandlerLimit reached = limit.tryTake();
 		if (reached != null) {
-			return reject(reached.message());
+			return reject(reached.message(), reached.property());
 		}
 		if (!TAKEN.compareAndSet(this, null, limit)) {
 			limit.giveBack();
@@ -181,11 +182,14 @@ abstract class RunningCall extends MonitoredServerCall {
 		}
 	}
 
-	/** Record that the handler will not run, and return the failure for the caller. */
-	final RpcException reject(String message) {
+	/**
+	 * Record that the handler will not run, and return the failure for the caller.
+	 * @param property the property of the limit that was reached
+	 */
+	final RpcException reject(String message, String property) {
 		recordHandlerRejected();
 		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), true, null,
-				null);
+				new LimitException(property));
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.server;
 
 import java.util.Objects;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
@@ -10,14 +11,13 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallFailure.Reason;
 import io.rpcnet.internal.log.Causes;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
  * Determines why an incoming call has failed, for the diagnosis.
  */
 final class ServerFailureClassifier {
-
-	private static final String THREADS = "rpcnet.server.handlers.max-threads";
 
 	private ServerFailureClassifier() {
 	}
@@ -50,7 +50,7 @@ final class ServerFailureClassifier {
 		boolean queued = !call.hasEndedBeforeHandler() && !call.hasReachedHandler() && call.serviceMethod().mayBlock()
 				&& TimeUnit.NANOSECONDS.toMillis(call.deadline() - call.started()) >= CallFailure.NOTICEABLE_MILLIS;
 		return new CallFailure(RpcStatus.DEADLINE_EXCEEDED, queued ? Reason.LIMIT : Reason.TIMEOUT,
-				queued ? THREADS : "", null);
+				queued ? HandlerTask.MAX_THREADS : "", null);
 	}
 
 	// The handler may have wrapped the failure
@@ -66,11 +66,18 @@ final class ServerFailureClassifier {
 
 	private static @Nullable CallFailure rejection(RpcStatus status, Throwable cause) {
 		if (status == RpcStatus.RESOURCE_EXHAUSTED) {
-			String property = CallFailure.property(cause);
-			return new CallFailure(status, Reason.LIMIT, property.isEmpty() ? THREADS : property, null);
+			return new CallFailure(status, Reason.LIMIT, limit(cause), null);
 		}
 		// Otherwise, the node drains, and another one takes the call
 		return (status != RpcStatus.UNIMPLEMENTED) ? null : new CallFailure(status, Reason.UNKNOWN_METHOD, "", cause);
+	}
+
+	private static String limit(Throwable rejection) {
+		LimitException reached = Causes.find(rejection, LimitException.class);
+		if (reached != null) {
+			return reached.property();
+		}
+		return Causes.include(rejection, RejectedExecutionException.class) ? HandlerTask.MAX_THREADS : "";
 	}
 
 }

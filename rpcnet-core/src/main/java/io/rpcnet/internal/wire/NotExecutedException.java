@@ -36,6 +36,10 @@ public final class NotExecutedException extends RpcException {
 		super(status, message, type, true, requestId, null);
 	}
 
+	private NotExecutedException(LimitException limit, String message) {
+		super(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, limit);
+	}
+
 	/**
 	 * Create the response to a call of a method that this node does not have.
 	 * @param message what is missing
@@ -48,11 +52,12 @@ public final class NotExecutedException extends RpcException {
 	/**
 	 * Create the response to a call that arrives while this node is at capacity.
 	 * @param message what it has reached, without a full stop
+	 * @param property the property that sets the limit
 	 * @return the failure
 	 */
-	public static NotExecutedException atCapacity(String message) {
-		return new NotExecutedException(RpcStatus.RESOURCE_EXHAUSTED,
-				message + ": try again later, or on another node.", RpcStatus.RESOURCE_EXHAUSTED.type(), null);
+	public static NotExecutedException atCapacity(String message, String property) {
+		return new NotExecutedException(new LimitException(property),
+				message + ", the limit set by '" + property + "': try again later, or on another node.");
 	}
 
 	/**

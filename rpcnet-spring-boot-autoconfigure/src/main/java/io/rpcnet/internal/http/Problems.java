@@ -12,11 +12,11 @@ import tools.jackson.databind.node.ObjectNode;
 import tools.jackson.databind.util.RawValue;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.web.HttpFailures;
+import io.rpcnet.internal.wire.RemoteMessages;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -109,10 +109,10 @@ public final class Problems {
 
 	// For a payload that is too large, a 429 would invite retries that cannot succeed
 	private static HttpStatus exhausted(RpcException failure) {
-		if (FrameLimits.isExcess(failure, FrameLimits.SERVER)) {
+		if (RemoteMessages.exceedsServerPayloadLimit(failure)) {
 			return HttpStatus.CONTENT_TOO_LARGE;
 		}
-		return FrameLimits.isExcess(failure, FrameLimits.CLIENT) ? HttpStatus.INTERNAL_SERVER_ERROR
+		return RemoteMessages.exceedsClientPayloadLimit(failure) ? HttpStatus.INTERNAL_SERVER_ERROR
 				: HttpStatus.TOO_MANY_REQUESTS;
 	}
 

@@ -159,15 +159,14 @@ public final class LimitedRSocket extends RSocketProxy {
 
 	private @Nullable RpcException takeSlots(@Nullable Slots needed) {
 		if (!this.own.take()) {
-			return NotExecutedException.atCapacity(("The connection has %d in-flight requests, the limit set by "
-					+ "'rpcnet.server.max-requests-per-connection'")
-				.formatted(this.own.size()));
+			return NotExecutedException.atCapacity(
+					"The connection has %d in-flight requests".formatted(this.own.size()),
+					"rpcnet.server.max-requests-per-connection");
 		}
 		if (needed != null && !needed.take()) {
 			this.own.giveBack();
-			return NotExecutedException.atCapacity(
-					"The server is handling %d requests, the limit set by 'rpcnet.server.max-concurrent-requests'"
-						.formatted(needed.size()));
+			return NotExecutedException.atCapacity("The server is handling %d requests".formatted(needed.size()),
+					"rpcnet.server.max-concurrent-requests");
 		}
 		return null;
 	}
