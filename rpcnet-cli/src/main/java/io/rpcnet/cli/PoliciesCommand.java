@@ -42,7 +42,7 @@ record PoliciesCommand(Session session) {
 				.forEach((key) -> terminal.warn("%s needs a restart for '%s'.", label, key.text()));
 		}
 		print(nodes);
-		MissingViews.of(entries).forEach((gap) -> terminal.warn("%s", gap.replaceFirst("Not checked", "Unknown")));
+		MissingViews.asUnknown(entries).forEach((gap) -> terminal.warn("%s", gap));
 	}
 
 	// Forwarded calls and calls over HTTP have one entry for many methods

@@ -200,7 +200,7 @@ final class GossipInbound extends ChannelInitializer<SocketChannel> {
 				if (certificate != null && GossipInbound.this.knownMembers != null
 						&& context.channel().remoteAddress() instanceof InetSocketAddress peer) {
 					GossipInbound.this.knownMembers
-						.recordJoinFailure(peer.getHostString(), certificate.startsWith("it rejects")
+						.recordJoinFailure(peer.getHostString(), TlsFailures.isRejectedByPeer(cause)
 								? "it rejects the certificates of this cluster. Check its certificate authority (CA), its clock and its peer identities"
 								: certificate);
 				}

@@ -35,17 +35,17 @@ public final class TlsFailures {
 	 * libraries report its name only in their message.
 	 */
 	private static final List<Alert> ALERTS = List.of(
-			new Alert(List.of("expired"),
+			new Alert(List.of("expired"), true,
 					"rejects this node's certificate, because it has expired or is not valid "
 							+ "yet: renew it, or check the clocks of both machines."),
-			new Alert(List.of("unknown_ca", "certificate_unknown", "bad_certificate"),
+			new Alert(List.of("unknown_ca", "certificate_unknown", "bad_certificate"), true,
 					"rejects this node's certificate: it is not valid yet (check the clocks), has "
 							+ "expired, is revoked, comes from a certificate authority (CA) that the peer does "
 							+ "not trust, or has no name that the peer expects."),
-			new Alert(List.of("handshake_failure"),
+			new Alert(List.of("handshake_failure"), false,
 					"has no key type, cipher suite or TLS version in common with this node. BoringSSL does not "
 							+ "support Ed25519 keys: remove netty-tcnative from the node that has it, or use EC keys."),
-			new Alert(List.of("certificate_required"),
+			new Alert(List.of("certificate_required"), false,
 					"requires a certificate, but this node's SSL bundle has none of a type that the peer supports."));
 
 	private TlsFailures() {
@@ -76,8 +76,14 @@ public final class TlsFailures {
 				|| Causes.include(failure, CertPathValidatorException.class)) {
 			return "has a certificate from a certificate authority (CA) that this node's SSL bundle does not trust.";
 		}
-		String alert = message(failure, SSLException.class);
-		return (alert != null) ? alert(alert.toLowerCase(Locale.ROOT)) : null;
+		Alert alert = alert(failure);
+		return (alert != null) ? alert.meaning() : null;
+	}
+
+	/** Return whether the peer has rejected the certificate of this node. */
+	public static boolean isRejectedByPeer(Throwable failure) {
+		Alert alert = alert(failure);
+		return alert != null && alert.rejectsCertificate();
 	}
 
 	/**
@@ -133,15 +139,15 @@ public final class TlsFailures {
 		return Causes.of(failure).filter(type::isInstance).findFirst().map(Throwable::getMessage).orElse(null);
 	}
 
-	private static @Nullable String alert(String message) {
+	private static @Nullable Alert alert(Throwable failure) {
+		String message = String.valueOf(message(failure, SSLException.class)).toLowerCase(Locale.ROOT);
 		return ALERTS.stream()
 			.filter((alert) -> message.contains(ALERT) && alert.names().stream().anyMatch(message::contains))
 			.findFirst()
-			.map(Alert::meaning)
 			.orElse(null);
 	}
 
-	private record Alert(List<String> names, String meaning) {
+	private record Alert(List<String> names, boolean rejectsCertificate, String meaning) {
 	}
 
 }

@@ -57,4 +57,12 @@ class TlsFailuresTests {
 		assertThat(TlsFailures.of(new IOException("Broken pipe"))).isNull();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "certificate_expired, true", "unknown_ca, true", "handshake_failure, false",
+			"certificate_required, false" })
+	void onlySomeAlertsRejectTheCertificate(String alert, boolean expected) {
+		assertThat(TlsFailures.isRejectedByPeer(new SSLHandshakeException("Received fatal alert: " + alert)))
+			.isEqualTo(expected);
+	}
+
 }

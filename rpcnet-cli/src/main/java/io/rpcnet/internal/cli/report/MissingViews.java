@@ -27,6 +27,17 @@ public final class MissingViews {
 	 * @param relevant selects the nodes to which the check applies
 	 */
 	public static List<String> of(List<Json> entries, Predicate<Json> relevant) {
+		return group(entries, relevant).describe("Not checked (%s): %s");
+	}
+
+	/**
+	 * Return the sentences for a command that shows the views instead of checking them.
+	 */
+	public static List<String> asUnknown(List<Json> entries) {
+		return group(entries, (node) -> true).describe("Unknown (%s): %s");
+	}
+
+	private static NodeGroups group(List<Json> entries, Predicate<Json> relevant) {
 		NodeGroups missing = new NodeGroups();
 		for (Json entry : entries) {
 			if (entry.at("view").isNull() && relevant.test(entry.at("node"))) {
@@ -36,7 +47,7 @@ public final class MissingViews {
 				missing.add("no report", "the attached workers of " + ClusterChecks.label(entry));
 			}
 		}
-		return missing.describe("Not checked (%s): %s");
+		return missing;
 	}
 
 	/** Return whether a director has not sent the views of its attached workers. */
