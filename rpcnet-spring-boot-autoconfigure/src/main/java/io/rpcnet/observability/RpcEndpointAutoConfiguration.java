@@ -45,6 +45,7 @@ import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
+import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.RpcServer;
@@ -67,7 +68,7 @@ public final class RpcEndpointAutoConfiguration {
 	@Bean
 	@OncePer({ RpcServer.class, ClusterMembership.class })
 	RecentCalls rpcRecentCalls() {
-		return new RecentCalls(System::nanoTime);
+		return new RecentCalls(System::nanoTime, ServerRuntime.class.getPackageName());
 	}
 
 	// Not lazy: it must receive all membership events

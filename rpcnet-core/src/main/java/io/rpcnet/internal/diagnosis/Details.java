@@ -60,14 +60,14 @@ final class Details {
 	}
 
 	/** Describe an exception, its root cause, and where the application has thrown it. */
-	static String of(Throwable thrown) {
+	static String of(Throwable thrown, String serverPackage) {
 		List<Throwable> causes = Causes.of(UserCodeErrors.described(thrown)).toList();
 		// A wrapper usually repeats the message of its cause
 		boolean quoting = causes.stream().anyMatch(Details::quotesInput);
 		String outer = describe(causes.get(0), quoting);
 		String root = describe(causes.get(causes.size() - 1), quoting);
 		String text = outer.contains(root) ? outer : shorten(outer, MAX_MESSAGE / 2) + " (cause: " + root + ")";
-		String place = (thrown instanceof RpcException) ? "" : of(thrown.getStackTrace());
+		String place = (thrown instanceof RpcException) ? "" : of(thrown.getStackTrace(), serverPackage);
 		return shorten(text, MAX_MESSAGE) + (place.isEmpty() ? "" : ", in " + place);
 	}
 
@@ -100,11 +100,12 @@ final class Details {
 	 * Describe a stack by its innermost frame outside of the JDK and frameworks. If that
 	 * belongs to a library, such as a JDBC driver, add the frame of the application that
 	 * calls it.
+	 * @param serverPackage the package whose innermost frame ends the stack
 	 */
-	static String of(StackTraceElement[] stack) {
+	static String of(StackTraceElement[] stack, String serverPackage) {
 		// The thread of an HTTP request has the server and its filters below the handler
 		List<StackTraceElement> frames = Stream.of(stack)
-			.takeWhile((frame) -> !frame.getClassName().equals("io.rpcnet.internal.server.ServerCall"))
+			.takeWhile((frame) -> !frame.getClassName().startsWith(serverPackage))
 			.filter((frame) -> !PLUMBING.matcher(frame.getClassName()).find())
 			.toList();
 		if (frames.isEmpty()) {

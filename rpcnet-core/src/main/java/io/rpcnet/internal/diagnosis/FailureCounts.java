@@ -15,6 +15,8 @@ final class FailureCounts extends RecentTable.Entry {
 
 	private final Key key;
 
+	private final String serverPackage;
+
 	private final WindowCounter count = new WindowCounter();
 
 	private final WindowCounter millis = new WindowCounter();
@@ -25,8 +27,9 @@ final class FailureCounts extends RecentTable.Entry {
 
 	private volatile Example example = new Example(-1, "", "");
 
-	FailureCounts(Key key) {
+	FailureCounts(Key key, String serverPackage) {
 		this.key = key;
+		this.serverPackage = serverPackage;
 		this.callsBefore = key.method().requests.total() - 1;
 	}
 
@@ -37,7 +40,7 @@ final class FailureCounts extends RecentTable.Entry {
 		// Describing an exception costs far more than counting it
 		if (this.example.second() < now) {
 			this.example = new Example(now, Details.name(requestId),
-					(thrown != null) ? Details.of(thrown) : this.example.detail());
+					(thrown != null) ? Details.of(thrown, this.serverPackage) : this.example.detail());
 		}
 	}
 

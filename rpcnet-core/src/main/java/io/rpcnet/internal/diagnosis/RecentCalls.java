@@ -62,7 +62,7 @@ public final class RecentCalls implements CallMonitor {
 	/** By side, so that calls to many nodes cannot displace the failures of handlers. */
 	private final Map<Side, RecentTable<FailureCounts.Key, FailureCounts>> failures = new EnumMap<>(Side.class);
 
-	private final StackSamples stacks = new StackSamples();
+	private final StackSamples stacks;
 
 	private volatile int swept;
 
@@ -72,12 +72,15 @@ public final class RecentCalls implements CallMonitor {
 	/**
 	 * Create empty records.
 	 * @param clock the clock of {@link MonitoredCall#started()}
+	 * @param serverPackage the package that invokes the application for incoming calls
 	 */
-	public RecentCalls(LongSupplier clock) {
+	public RecentCalls(LongSupplier clock, String serverPackage) {
 		this.clock = clock;
 		this.start = clock.getAsLong();
+		this.stacks = new StackSamples(serverPackage);
 		for (Side side : Side.values()) {
-			this.failures.put(side, new RecentTable<>(MAX_REPORTED_FAILURES, FailureCounts::new));
+			this.failures.put(side,
+					new RecentTable<>(MAX_REPORTED_FAILURES, (key) -> new FailureCounts(key, serverPackage)));
 		}
 	}
 

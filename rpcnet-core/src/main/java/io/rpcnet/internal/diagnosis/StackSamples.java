@@ -21,11 +21,17 @@ final class StackSamples {
 
 	private final Set<String> sampled = new HashSet<>();
 
+	private final String serverPackage;
+
 	private int second;
+
+	StackSamples(String serverPackage) {
+		this.serverPackage = serverPackage;
+	}
 
 	void add(String route, Thread thread, boolean eventLoop, int now) {
 		if (tryAcquire(route, now)) {
-			add(new Sample(new Place(route, eventLoop, Details.of(thread.getStackTrace())), now));
+			add(new Sample(new Place(route, eventLoop, Details.of(thread.getStackTrace(), this.serverPackage)), now));
 		}
 	}
 

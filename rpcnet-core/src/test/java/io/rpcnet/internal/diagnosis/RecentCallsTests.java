@@ -46,7 +46,7 @@ class RecentCallsTests {
 
 	private long nanos = 1;
 
-	private RecentCalls calls = new RecentCalls(() -> this.nanos);
+	private RecentCalls calls = new RecentCalls(() -> this.nanos, "rpc.server");
 
 	private MethodMonitor monitor(Side side, String service) {
 		return this.calls.monitor(side, service, "count", Interaction.REQUEST_RESPONSE);
@@ -108,10 +108,10 @@ class RecentCallsTests {
 	void stackNamesTheLibraryAndTheApplication() {
 		StackTraceElement[] stack = Stream
 			.of("java.net.Socket", "org.postgresql.Stream", "com.shop.db.Database", "com.shop.StockService",
-					"io.rpcnet.internal.server.ServerCall", "org.apache.Tomcat")
+					"rpc.server.Call", "org.apache.Tomcat")
 			.map((type) -> new StackTraceElement(type, "run", "F.java", 1))
 			.toArray(StackTraceElement[]::new);
-		assertThat(Details.of(stack)).isEqualTo("Stream.run(F.java:1) from Database.run(F.java:1)");
+		assertThat(Details.of(stack, "rpc.server")).isEqualTo("Stream.run(F.java:1) from Database.run(F.java:1)");
 	}
 
 	@Test
