@@ -39,6 +39,10 @@ final class RpcServiceAotProcessor implements BeanRegistrationAotProcessor {
 		for (Contract contract : contracts) {
 			ContractHints.register(contract, hints.reflection());
 			ContractHints.registerSpringData(contract, hints);
+			if (contract.type().isInterface() && !contract.type().isSealed()) {
+				// Stands in for a service whose class the validator rejects
+				hints.proxies().registerJdkProxy(contract.type());
+			}
 			contract.methods()
 				.forEach((method) -> hints.reflection().registerMethod(method.handler(type), ExecutableMode.INVOKE));
 		}

@@ -2,17 +2,20 @@ package io.rpcnet.internal.injection;
 
 import java.io.Serializable;
 import java.lang.reflect.Method;
+import java.util.LinkedHashSet;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.generate.GenerationContext;
 import org.springframework.aot.hint.ExecutableMode;
-import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.aot.BeanRegistrationAotContribution;
 import org.springframework.beans.factory.aot.BeanRegistrationAotProcessor;
 import org.springframework.beans.factory.aot.BeanRegistrationCode;
 import org.springframework.beans.factory.aot.BeanRegistrationCodeFragments;
 import org.springframework.beans.factory.aot.BeanRegistrationCodeFragmentsDecorator;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.ConstructorArgumentValues.ValueHolder;
 import org.springframework.beans.factory.support.RegisteredBean;
 import org.springframework.javapoet.ClassName;
@@ -29,8 +32,23 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 	@Override
 	public @Nullable BeanRegistrationAotContribution processAheadOfTime(RegisteredBean bean) {
 		Class<?> type = bean.getBeanClass();
-		return (type == RpcClientFactoryBean.class || type == ImportedContract.class)
-				? new ClientContribution(contract(bean)) : null;
+		if (type != RpcClientFactoryBean.class && type != ImportedContract.class) {
+			return null;
+		}
+		Class<?> contract = contract(bean);
+		return new ClientContribution(contract, httpInterfaces(contract, bean.getBeanFactory()));
+	}
+
+	// The protocol may be switched after the build, so its property is not read
+	private static Set<Class<?>> httpInterfaces(Class<?> contract, ConfigurableListableBeanFactory beans) {
+		Set<Class<?>> found = new LinkedHashSet<>();
+		for (String name : beans.getBeanNamesForType(contract, true, false)) {
+			Class<?> type = beans.getType(name, false);
+			if (type != null && type.isInterface() && !type.isSealed()) {
+				found.add(type);
+			}
+		}
+		return found;
 	}
 
 	private static Class<?> contract(RegisteredBean bean) {
@@ -47,8 +65,10 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 	 * Generates the code of one client bean.
 	 *
 	 * @param type the contract's interface
+	 * @param httpInterfaces the bean types that {@link ProtocolSwitch} may replace
 	 */
-	private record ClientContribution(Class<?> type) implements BeanRegistrationAotContribution {
+	private record ClientContribution(Class<?> type,
+			Set<Class<?>> httpInterfaces) implements BeanRegistrationAotContribution {
 
 		@Override
 		public BeanRegistrationCodeFragments customizeBeanRegistrationCodeFragments(GenerationContext context,
@@ -66,21 +86,23 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 
 		@Override
 		public void applyTo(GenerationContext context, BeanRegistrationCode code) {
+			RuntimeHints hints = context.getRuntimeHints();
+			ContractHints.register(Contract.of(this.type), hints.reflection());
+			ContractHints.registerSpringData(Contract.of(this.type), hints);
+			registerProxy(this.type, hints);
+			this.httpInterfaces.forEach((http) -> registerProxy(http, hints));
+		}
+
+		private static void registerProxy(Class<?> type, RuntimeHints hints) {
 			// Spring AOP proxies an advised client once more. Depending on
 			// proxyTargetClass, that proxy also has the interface of
 			// java.lang.reflect.Proxy
-			context.getRuntimeHints()
-				.proxies()
-				.registerJdkProxy(this.type)
-				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(this.type))
-				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(this.type, Serializable.class));
-			ReflectionHints hints = context.getRuntimeHints().reflection();
-			ContractHints.register(Contract.of(this.type), hints);
-			ContractHints.registerSpringData(Contract.of(this.type), context.getRuntimeHints());
-			for (Method method : this.type.getMethods()) {
-				if (method.isDefault()) {
-					hints.registerMethod(method, ExecutableMode.INVOKE);
-				}
+			hints.proxies()
+				.registerJdkProxy(type)
+				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(type))
+				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(type, Serializable.class));
+			for (Method method : type.getMethods()) {
+				hints.reflection().registerMethod(method, ExecutableMode.INVOKE);
 			}
 		}
 

@@ -23,10 +23,11 @@ public final class NodeRuntimeHints implements RuntimeHintsRegistrar {
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		ContractHints.register(Contract.of(NodeOperations.class), hints.reflection());
-		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), NodeViews.Services.class,
-				NodeViews.Cluster.class, NodeViews.Workers.class, NodeViews.Certificates.class, ClusterSnapshot.class,
-				CallsView.class, NodeSummary.class, PoliciesView.class, SecurityProperties.class,
-				NodeControl.DrainChange.class, NodeControl.Reload.class, NodeControl.Written.class);
+		new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), NodeViews.Overview.class,
+				NodeViews.Services.class, NodeViews.Cluster.class, NodeViews.Workers.class,
+				NodeViews.Certificates.class, ClusterSnapshot.class, CallsView.class, NodeSummary.class,
+				PoliciesView.class, SecurityProperties.class, NodeControl.DrainChange.class, NodeControl.Reload.class,
+				NodeControl.Written.class);
 	}
 
 }
