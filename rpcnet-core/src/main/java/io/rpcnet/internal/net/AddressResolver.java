@@ -17,7 +17,9 @@ import io.rpcnet.internal.thread.RpcThreads;
 
 /**
  * Resolves host names on its own threads, because the JDK's lookup would block the event
- * loops. Results are not cached, so that the next connection finds a host that has moved.
+ * loops. The JVM caches the addresses, by default for 30 seconds, so a host that has
+ * moved is found only after that time. A name that the JVM reports as unknown is looked
+ * up again without a cache.
  */
 public final class AddressResolver implements AutoCloseable {
 
