@@ -32,7 +32,9 @@
  * The client reads the hosts file, or queries the name servers in
  * {@code /etc/resolv.conf} with its search domains, and bypasses the JVM's DNS cache. It
  * resolves the name every 10 seconds, and up to once a second when a server drains or
- * disconnects, or while no server is connected.
+ * disconnects, or while no server is connected. If a name server reports that the name
+ * does not exist (NXDOMAIN), the next one is asked only on a system without that file,
+ * such as Windows.
  * <ul>
  * <li>If an address is removed, in-flight calls complete, and new calls go to other
  * servers. The address stays in use until one of the listed servers is connected.</li>

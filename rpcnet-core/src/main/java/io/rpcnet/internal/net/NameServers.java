@@ -45,6 +45,15 @@ public record NameServers(Supplier<DnsServerAddressStreamProvider> provider, Pat
 		return (FALLBACKS.contains(addresses) && !isConfigured(addresses.get(0))) ? List.of() : servers;
 	}
 
+	/**
+	 * Return whether all servers resolve the same names, as the C library assumes for
+	 * those in {@code resolv.conf}. Windows has no such file, and lists the servers of
+	 * all networks, including a VPN with names of its own.
+	 */
+	boolean areEquivalent() {
+		return Files.exists(this.resolvConf);
+	}
+
 	private boolean isConfigured(String address) {
 		try {
 			return Files.readAllLines(this.resolvConf, StandardCharsets.ISO_8859_1)

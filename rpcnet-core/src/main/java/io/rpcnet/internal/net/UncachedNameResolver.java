@@ -8,15 +8,20 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollDatagramChannel;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
+import io.netty.handler.codec.dns.DnsQuestion;
+import io.netty.handler.codec.dns.DnsResponseCode;
 import io.netty.resolver.HostsFileEntriesProvider;
+import io.netty.resolver.dns.DnsErrorCauseException;
 import io.netty.resolver.dns.DnsNameResolver;
 import io.netty.resolver.dns.DnsNameResolverBuilder;
+import io.netty.resolver.dns.DnsQueryLifecycleObserver;
 import io.netty.resolver.dns.NoopDnsCache;
 import io.netty.resolver.dns.NoopDnsCnameCache;
 import io.netty.resolver.dns.SingletonDnsServerAddressStreamProvider;
@@ -55,12 +60,17 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 		// One server at a time: Netty skips the remaining search domains after a timeout
 		// of any server
 		for (Iterator<InetSocketAddress> left = this.servers.of(host).iterator(); left.hasNext();) {
+			ServerErrors errors = new ServerErrors();
 			try {
-				return ask(host, left.next(), left.hasNext());
+				return ask(host, left.next(), left.hasNext(), errors);
 			}
 			catch (UnknownHostException ex) {
 				failure = (failure != null) ? new UnknownHostException(failure.getMessage() + "; " + ex.getMessage())
 						: ex;
+				// The next server may be a public one, which must not see internal names
+				if (isNxdomain(ex) && !errors.occurred && this.servers.areEquivalent()) {
+					break;
+				}
 			}
 		}
 		if (failure != null) {
@@ -70,7 +80,12 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 		return List.of(InetAddress.getAllByName(host));
 	}
 
-	private List<InetAddress> ask(String host, InetSocketAddress server, boolean hasAlternative)
+	private static boolean isNxdomain(UnknownHostException failure) {
+		return failure.getCause() instanceof DnsErrorCauseException error
+				&& error.getCode().equals(DnsResponseCode.NXDOMAIN);
+	}
+
+	private List<InetAddress> ask(String host, InetSocketAddress server, boolean hasAlternative, ServerErrors errors)
 			throws UnknownHostException {
 		// By default, the timeout is that of resolv.conf
 		DnsNameResolverBuilder builder = new DnsNameResolverBuilder(this.eventLoop);
@@ -82,6 +97,7 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 			// A truncated response is requested again over TCP
 			.socketChannelType(Epoll.isAvailable() ? EpollSocketChannel.class : NioSocketChannel.class)
 			.nameServerProvider(new SingletonDnsServerAddressStreamProvider(server))
+			.dnsQueryLifecycleObserverFactory((question) -> errors)
 			.resolveCache(NoopDnsCache.INSTANCE)
 			.cnameCache(NoopDnsCnameCache.INSTANCE)
 			.build()) {
@@ -90,11 +106,55 @@ public record UncachedNameResolver(EventLoop eventLoop, NameServers servers) {
 				throw new UnknownHostException("The lookup timed out");
 			}
 			if (!response.isSuccess()) {
-				throw new UnknownHostException(
-						NestedExceptionUtils.getMostSpecificCause(response.cause()).getMessage());
+				Throwable cause = NestedExceptionUtils.getMostSpecificCause(response.cause());
+				UnknownHostException failure = new UnknownHostException(cause.getMessage());
+				failure.initCause(cause);
+				throw failure;
 			}
 			return response.getNow();
 		}
+	}
+
+	/**
+	 * Notices responses such as SERVFAIL and REFUSED. A lookup has a query for each
+	 * search domain and address type, but Netty reports only how the last one has failed.
+	 */
+	private static final class ServerErrors implements DnsQueryLifecycleObserver {
+
+		private volatile boolean occurred;
+
+		@Override
+		public DnsQueryLifecycleObserver queryNoAnswer(DnsResponseCode code) {
+			this.occurred |= !code.equals(DnsResponseCode.NXDOMAIN);
+			return this;
+		}
+
+		@Override
+		public DnsQueryLifecycleObserver queryRedirected(List<InetSocketAddress> servers) {
+			return this;
+		}
+
+		@Override
+		public DnsQueryLifecycleObserver queryCNAMEd(DnsQuestion question) {
+			return this;
+		}
+
+		@Override
+		public void queryWritten(InetSocketAddress server, ChannelFuture future) {
+		}
+
+		@Override
+		public void queryCancelled(int remaining) {
+		}
+
+		@Override
+		public void queryFailed(Throwable cause) {
+		}
+
+		@Override
+		public void querySucceed() {
+		}
+
 	}
 
 }

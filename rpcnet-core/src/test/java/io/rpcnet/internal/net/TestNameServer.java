@@ -6,7 +6,9 @@ import java.net.UnknownHostException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -58,6 +60,8 @@ public final class TestNameServer implements AutoCloseable {
 
 	private volatile boolean unresponsive;
 
+	private final Queue<DnsResponseCode> errors = new ConcurrentLinkedQueue<>();
+
 	private InetSocketAddress listen() {
 		Channel tcp = this.loops.server().childHandler(new ChannelInitializer<>() {
 
@@ -93,6 +97,11 @@ public final class TestNameServer implements AutoCloseable {
 	/** Make a name unknown. */
 	public void remove(String name) {
 		this.records.remove(name + ".");
+	}
+
+	/** Respond to the next query with an error. */
+	public void failOnce(DnsResponseCode code) {
+		this.errors.add(code);
 	}
 
 	/** Ignore all further queries. */
@@ -155,7 +164,11 @@ public final class TestNameServer implements AutoCloseable {
 					: new DefaultDnsResponse(query.id());
 			response.addRecord(DnsSection.QUESTION, question);
 			List<String> known = TestNameServer.this.records.get(question.name());
-			if (known == null) {
+			DnsResponseCode error = TestNameServer.this.errors.poll();
+			if (error != null) {
+				response.setCode(error);
+			}
+			else if (known == null) {
 				response.setCode(DnsResponseCode.NXDOMAIN);
 			}
 			else {
