@@ -71,8 +71,7 @@ class FileTypesTests {
 				.decode(Unpooled.wrappedBuffer(Format.CBOR.bytes(Map.of("filename", name, "content", new byte[0]))));
 			assertThat(file.getFilename()).as(name)
 				.doesNotContain("/", "\\", "\0", "\n")
-				.doesNotStartWith("C:")
-				.isNotIn(".", "..");
+				.isNotIn(".", "..", "C:", "C:..");
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec.jackson;
 
+import java.io.File;
 import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -23,12 +24,14 @@ public record FileContent(@Nullable String name, @Nullable String filename, @Nul
 
 	private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
-	// Drive letters, and what Windows or Unix takes for the current or parent directory
-	private static final Pattern LOCATION = Pattern.compile("^(?:[A-Za-z]:)*+(?:[. ]++$)?");
+	private static final Pattern DRIVES = Pattern.compile("^(?:[A-Za-z]:)++");
+
+	// What Windows or Unix takes for the current or parent directory
+	private static final Pattern DIRECTORY = Pattern.compile("[. ]*+");
 
 	public FileContent {
 		name = (name != null) ? printable(name) : null;
-		filename = (filename != null) ? lastSegment(printable(filename)) : null;
+		filename = (filename != null) ? lastSegment(printable(filename), File.separatorChar == '\\') : null;
 		contentType = (contentType != null) ? printable(contentType) : null;
 	}
 
@@ -36,9 +39,18 @@ public record FileContent(@Nullable String name, @Nullable String filename, @Nul
 		return CONTROL.matcher(text).replaceAll("");
 	}
 
-	private static String lastSegment(String path) {
-		return LOCATION.matcher(path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1))
-			.replaceFirst("");
+	/**
+	 * Remove the location from a path.
+	 * @param windows whether this system resolves a name such as {@code C:a.txt} against
+	 * a drive, instead of the directory that the application chooses
+	 */
+	static String lastSegment(String path, boolean windows) {
+		String name = path.substring(Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+		String withoutDrive = DRIVES.matcher(name).replaceFirst("");
+		if (DIRECTORY.matcher(withoutDrive).matches()) {
+			return "";
+		}
+		return windows ? withoutDrive : name;
 	}
 
 }
