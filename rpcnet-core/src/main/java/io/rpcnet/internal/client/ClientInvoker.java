@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client;
 
+import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -172,8 +173,14 @@ public final class ClientInvoker {
 	 * web servers log only the innermost exception.
 	 */
 	private static void showCaller(RpcException failure) {
+		String proxy = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+			.walk((frames) -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+				.filter(Proxy::isProxyClass)
+				.findFirst())
+			.map(Class::getName)
+			.orElse(null);
 		StackTraceElement[] caller = Stream.of(new Throwable().getStackTrace())
-			.dropWhile((frame) -> !frame.getClassName().contains("$Proxy"))
+			.dropWhile((frame) -> !frame.getClassName().equals(proxy))
 			.toArray(StackTraceElement[]::new);
 		if (caller.length == 0) {
 			return;

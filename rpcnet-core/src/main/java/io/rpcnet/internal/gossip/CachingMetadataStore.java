@@ -13,8 +13,10 @@ import java.util.function.Predicate;
 import io.scalecube.cluster.ClusterConfig;
 import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
+import io.scalecube.cluster.metadata.MetadataStore;
 import io.scalecube.cluster.metadata.MetadataStoreImpl;
 import io.scalecube.cluster.transport.api.Transport;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
@@ -35,7 +37,7 @@ import io.rpcnet.internal.log.WarningThrottle;
  * sent after its fetch, so a fetch that finds a request in flight causes one refresh
  * afterwards. Runs on the thread of the engine.
  */
-final class CachingMetadataStore extends MetadataStoreImpl {
+final class CachingMetadataStore implements MetadataStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(CachingMetadataStore.class);
 
@@ -48,6 +50,8 @@ final class CachingMetadataStore extends MetadataStoreImpl {
 	private static final Duration MAX_JITTER = Duration.ofSeconds(8);
 
 	private static final Duration PAUSE = Duration.ofSeconds(1);
+
+	private final MetadataStore delegate;
 
 	private final Scheduler engine;
 
@@ -72,10 +76,45 @@ final class CachingMetadataStore extends MetadataStoreImpl {
 	 */
 	CachingMetadataStore(Member self, Transport transport, ClusterConfig config, Scheduler engine,
 			Predicate<Member> left, Consumer<MembershipEvent> listener) {
-		super(self, transport, config.metadata(), config, engine);
+		this.delegate = new MetadataStoreImpl(self, transport, config.metadata(), config, engine);
 		this.engine = engine;
 		this.left = left;
 		this.listener = listener;
+	}
+
+	@Override
+	public void start() {
+		this.delegate.start();
+	}
+
+	@Override
+	public void stop() {
+		this.delegate.stop();
+	}
+
+	@Override
+	public <T> Optional<T> metadata() {
+		return this.delegate.metadata();
+	}
+
+	@Override
+	public Optional<ByteBuffer> metadata(Member member) {
+		return this.delegate.metadata(member);
+	}
+
+	@Override
+	public void updateMetadata(Object metadata) {
+		this.delegate.updateMetadata(metadata);
+	}
+
+	@Override
+	public @Nullable ByteBuffer updateMetadata(Member member, ByteBuffer metadata) {
+		return this.delegate.updateMetadata(member, metadata);
+	}
+
+	@Override
+	public @Nullable ByteBuffer removeMetadata(Member member) {
+		return this.delegate.removeMetadata(member);
 	}
 
 	@Override
@@ -119,8 +158,8 @@ final class CachingMetadataStore extends MetadataStoreImpl {
 	private void refresh(Member member) {
 		if (this.requested.replace(member, true) == null) {
 			this.requested.put(member, false);
-			super.fetchMetadata(member).subscribe((response) -> responded(member, response),
-					(ex) -> failed(member, ex));
+			this.delegate.fetchMetadata(member)
+				.subscribe((response) -> responded(member, response), (ex) -> failed(member, ex));
 		}
 	}
 
@@ -193,7 +232,7 @@ final class CachingMetadataStore extends MetadataStoreImpl {
 
 		private Mono<ByteBuffer> send(Member member) {
 			this.outdated = false;
-			return CachingMetadataStore.super.fetchMetadata(member);
+			return CachingMetadataStore.this.delegate.fetchMetadata(member);
 		}
 
 		private void refreshIfOutdated(Member member) {
