@@ -6,6 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.MultiValueMap;
 
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.contract.Contract;
@@ -17,7 +18,7 @@ import io.rpcnet.internal.contract.Supertypes;
 final class Replacements {
 
 	// By name, as most applications do not have these classes. Subtypes also count
-	private static final Map<String, String> KNOWN = Map.of("org.springframework.util.MultiValueMap",
+	private static final Map<String, String> KNOWN = Map.of(MultiValueMap.class.getName(),
 			"Use a Map whose values are lists instead", "org.springframework.http.HttpHeaders",
 			"Use a Map whose values are lists instead", "kotlin.time.Duration", "Use java.time.Duration instead");
 

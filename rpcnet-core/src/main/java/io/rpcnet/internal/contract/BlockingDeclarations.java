@@ -7,6 +7,8 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.resilience.annotation.ConcurrencyLimit;
+import org.springframework.resilience.annotation.Retryable;
 import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcNonBlocking;
@@ -21,8 +23,6 @@ import io.rpcnet.RpcNonBlocking;
  */
 record BlockingDeclarations(ContractMethod method, Class<?> service, String place) {
 
-	private static final String RESILIENCE = "org.springframework.resilience.annotation.";
-
 	private static final String DATABASE = "may wait for the database";
 
 	/**
@@ -32,9 +32,9 @@ record BlockingDeclarations(ContractMethod method, Class<?> service, String plac
 	void requireNone() {
 		reject("org.springframework.transaction.annotation.Transactional", DATABASE);
 		reject("jakarta.transaction.Transactional", DATABASE);
-		reject(RESILIENCE + "Retryable", "sleeps between attempts");
-		if (!"REJECT".equals(find(RESILIENCE + "ConcurrencyLimit").getValue("policy").orElse("").toString())) {
-			reject(RESILIENCE + "ConcurrencyLimit", "waits for a permit");
+		reject(Retryable.class.getName(), "sleeps between attempts");
+		if (!"REJECT".equals(find(ConcurrencyLimit.class.getName()).getValue("policy").orElse("").toString())) {
+			reject(ConcurrencyLimit.class.getName(), "waits for a permit");
 		}
 		if (this.method.stream() != null && this.method.result().style() == ResultStyle.PLAIN) {
 			throw failure("it must wait for the items of its stream parameter before it returns");

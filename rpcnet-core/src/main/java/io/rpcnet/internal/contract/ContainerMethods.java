@@ -6,8 +6,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -24,10 +30,8 @@ final class ContainerMethods {
 	/** The container calls, or injects into, methods with these annotations. */
 	private static final Set<String> ANNOTATIONS = Set.of("jakarta.annotation.PostConstruct",
 			"jakarta.annotation.PreDestroy", "jakarta.annotation.Resource", "jakarta.inject.Inject",
-			"org.springframework.beans.factory.annotation.Autowired",
-			"org.springframework.beans.factory.annotation.Value", "org.springframework.context.annotation.Bean",
-			"org.springframework.context.event.EventListener", "org.springframework.scheduling.annotation.Scheduled",
-			"org.springframework.scheduling.annotation.Schedules",
+			Autowired.class.getName(), Value.class.getName(), Bean.class.getName(), EventListener.class.getName(),
+			Scheduled.class.getName(), Schedules.class.getName(),
 			"org.springframework.amqp.rabbit.annotation.RabbitHandler",
 			"org.springframework.kafka.annotation.KafkaHandler");
 

@@ -2,12 +2,32 @@ package io.rpcnet.internal.schema;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
+import java.net.URL;
 import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.MonthDay;
+import java.time.OffsetDateTime;
+import java.time.OffsetTime;
+import java.time.Period;
 import java.time.Year;
+import java.time.YearMonth;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.Calendar;
+import java.util.Currency;
+import java.util.Date;
+import java.util.GregorianCalendar;
+import java.util.Locale;
 import java.util.Map;
+import java.util.TimeZone;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -41,29 +61,31 @@ final class ScalarSchemas {
 	private static final String MILLISECONDS = "milliseconds";
 
 	/** By the name of the class, because {@code java.sql} may be missing. */
-	private static final Map<String, Format> STRINGS = Map.ofEntries(format("java.time.Instant", "date-time", INSTANT),
-			format("java.time.OffsetDateTime", "date-time", WITH_OFFSET),
-			format("java.time.ZonedDateTime", "date-time-zoned", WITH_OFFSET + "[Europe/Berlin]"),
-			format("java.time.LocalDateTime", "date-time-local", "2026-01-31T09:30:00"),
-			format("java.time.LocalDate", "date", "2026-01-31"),
-			format("java.time.LocalTime", "time-local", "09:30:00"),
-			format("java.time.OffsetTime", "time", "09:30:00+01:00"), format("java.time.Duration", "duration", "PT5M"),
-			format("java.time.Period", "period", "P1D"), format("java.time.YearMonth", "year-month", "2026-01"),
-			format("java.time.MonthDay", "month-day", "--01-31"),
-			format("java.time.ZoneId", "zone-id", "Europe/Berlin"),
-			format("java.time.ZoneOffset", "zone-offset", "+01:00"), format("java.sql.Timestamp", "date-time", INSTANT),
-			Map.entry("java.util.Date", new Format("date-time", INSTANT, MILLISECONDS)),
-			Map.entry("java.util.Calendar", new Format("date-time", WITH_OFFSET, MILLISECONDS)),
-			Map.entry("java.util.GregorianCalendar", new Format("date-time", WITH_OFFSET, MILLISECONDS)),
+	private static final Map<String, Format> STRINGS = Map.ofEntries(format(Instant.class, "date-time", INSTANT),
+			format(OffsetDateTime.class, "date-time", WITH_OFFSET),
+			format(ZonedDateTime.class, "date-time-zoned", WITH_OFFSET + "[Europe/Berlin]"),
+			format(LocalDateTime.class, "date-time-local", "2026-01-31T09:30:00"),
+			format(LocalDate.class, "date", "2026-01-31"), format(LocalTime.class, "time-local", "09:30:00"),
+			format(OffsetTime.class, "time", "09:30:00+01:00"), format(Duration.class, "duration", "PT5M"),
+			format(Period.class, "period", "P1D"), format(YearMonth.class, "year-month", "2026-01"),
+			format(MonthDay.class, "month-day", "--01-31"), format(ZoneId.class, "zone-id", "Europe/Berlin"),
+			format(ZoneOffset.class, "zone-offset", "+01:00"), format("java.sql.Timestamp", "date-time", INSTANT),
+			Map.entry(Date.class.getName(), new Format("date-time", INSTANT, MILLISECONDS)),
+			Map.entry(Calendar.class.getName(), new Format("date-time", WITH_OFFSET, MILLISECONDS)),
+			Map.entry(GregorianCalendar.class.getName(), new Format("date-time", WITH_OFFSET, MILLISECONDS)),
 			Map.entry("java.sql.Time", new Format("time-local", "09:30:00", "seconds")),
 			// A day that is written with a time, and read with or without one
 			format("java.sql.Date", "", "2026-01-31"),
-			format("java.util.UUID", "uuid", "123e4567-e89b-12d3-a456-426614174000"),
-			format("java.lang.Character", "char", "a"), format("java.net.URI", "uri", "https://example.org/"),
-			format("java.net.URL", "", "https://example.org/"), format("java.util.Currency", "", "EUR"),
-			format("java.util.Locale", "", "en_US"), format("java.util.TimeZone", "", "Europe/Berlin"));
+			format(UUID.class, "uuid", "123e4567-e89b-12d3-a456-426614174000"), format(Character.class, "char", "a"),
+			format(URI.class, "uri", "https://example.org/"), format(URL.class, "", "https://example.org/"),
+			format(Currency.class, "", "EUR"), format(Locale.class, "", "en_US"),
+			format(TimeZone.class, "", "Europe/Berlin"));
 
 	private ScalarSchemas() {
+	}
+
+	private static Map.Entry<String, Format> format(Class<?> type, String name, String example) {
+		return format(type.getName(), name, example);
 	}
 
 	private static Map.Entry<String, Format> format(String type, String name, String example) {

@@ -22,9 +22,11 @@ public final class SpringSecurityContexts implements CallerContexts {
 	/** The key under which Micrometer propagates a security context to threads. */
 	private static final String THREAD_KEY = SecurityContext.class.getName();
 
-	private static final String STRATEGIES = SecurityContextHolderStrategy.class.getPackageName() + ".";
+	private static final String STRATEGIES = "org.springframework.security.core.context.";
 
 	private static final String THREAD_LOCAL = STRATEGIES + "ThreadLocalSecurityContextHolderStrategy";
+
+	private static final String INHERITABLE = STRATEGIES + "InheritableThreadLocalSecurityContextHolderStrategy";
 
 	private static final String GLOBAL = STRATEGIES + "GlobalSecurityContextHolderStrategy";
 
@@ -97,10 +99,7 @@ public final class SpringSecurityContexts implements CallerContexts {
 
 	/** Return whether a new thread inherits the security context of its creator. */
 	public static boolean areInherited() {
-		return SecurityContextHolder.getContextHolderStrategy()
-			.getClass()
-			.getName()
-			.startsWith(STRATEGIES + "Inheritable");
+		return SecurityContextHolder.getContextHolderStrategy().getClass().getName().equals(INHERITABLE);
 	}
 
 	/** Creates the context on first use, because that copies the authentication. */

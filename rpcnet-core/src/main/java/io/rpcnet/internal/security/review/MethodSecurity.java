@@ -19,16 +19,16 @@ import io.rpcnet.internal.security.ExportedContract;
  */
 public record MethodSecurity(boolean reactive, boolean enforced) {
 
-	private static final List<String> ANNOTATIONS = Stream
-		.of("PreAuthorize", "PostAuthorize", "PreFilter", "PostFilter")
-		.map("org.springframework.security.access.prepost."::concat)
-		.toList();
+	private static final String PACKAGE = "org.springframework.security.access.prepost.";
+
+	private static final String PRE_AUTHORIZE = PACKAGE + "PreAuthorize";
+
+	private static final List<String> ANNOTATIONS = List.of(PRE_AUTHORIZE, PACKAGE + "PostAuthorize",
+			PACKAGE + "PreFilter", PACKAGE + "PostFilter");
 
 	/** The beans of {@code @EnableReactiveMethodSecurity}. */
 	public static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
 			"org.springframework.security.config.annotation.method.configuration.ReactiveMethodSecurityConfiguration");
-
-	private static final String PRE_AUTHORIZE = "org.springframework.security.access.prepost.PreAuthorize";
 
 	/** The bean without which {@code @PreAuthorize} has no effect. */
 	public static final String INTERCEPTOR = "preAuthorizeAuthorizationMethodInterceptor";

@@ -88,7 +88,7 @@ public enum LegacyTime {
 	/**
 	 * An instant with its own time zone, of which the offset is sent.
 	 */
-	CALENDAR("java.util.Calendar") {
+	CALENDAR(Calendar.class.getName()) {
 		@Override
 		String write(Object value) {
 			Calendar calendar = (Calendar) value;
