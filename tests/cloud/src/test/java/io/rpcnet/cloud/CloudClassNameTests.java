@@ -1,0 +1,22 @@
+package io.rpcnet.cloud;
+
+import java.io.IOException;
+
+import org.junit.jupiter.api.Test;
+
+import io.rpcnet.ClassNames;
+import io.rpcnet.Classpath;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Resolves the {@link ClassNames} of the libraries that this module adds.
+ */
+class CloudClassNameTests {
+
+	@Test
+	void eachNameResolves() throws IOException {
+		assertThat(ClassNames.checkedIn("tests/cloud")).isNotEmpty().allMatch(new Classpath()::contains);
+	}
+
+}

@@ -1,0 +1,22 @@
+package io.rpcnet.feign;
+
+import java.io.IOException;
+
+import org.junit.jupiter.api.Test;
+
+import io.rpcnet.ClassNames;
+import io.rpcnet.Classpath;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Resolves the {@link ClassNames} of the libraries that this module adds.
+ */
+class FeignClassNameTests {
+
+	@Test
+	void eachNameResolves() throws IOException {
+		assertThat(ClassNames.checkedIn("tests/feign")).isNotEmpty().allMatch(new Classpath()::contains);
+	}
+
+}
