@@ -37,11 +37,25 @@ class UnusableTypesTests {
 		assertThat(output).containsOnlyOnce("Calls to 'Tasks.").containsOnlyOnce("Calls to 'Jobs.");
 	}
 
+	@Test
+	void typesThatJacksonCannotWriteOrReadAreFound() {
+		ObjectMapper mapper = PayloadCodecs.jsonMapper();
+		assertThat(UnusableTypes.whyUnwritable(mapper, mapper.constructType(WithoutGetters.class)))
+			.contains("has no getters");
+		assertThat(UnusableTypes.whyUnreadable(mapper, mapper.constructType(Tasks.class))).isNotNull();
+	}
+
 	private static void check(Class<?>... contracts) {
 		List<PayloadCodec> formats = PayloadCodecs.with(List.of());
 		for (Class<?> contract : contracts) {
 			Contract.of(contract).methods().forEach((method) -> new MethodCodecs(method, formats).check(method));
 		}
+	}
+
+	static class WithoutGetters {
+
+		private int size;
+
 	}
 
 	interface Tasks {

@@ -5,7 +5,9 @@ import java.time.Duration;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.SocketAcceptor;
+import io.rsocket.core.RSocketConnector;
 import io.rsocket.core.RSocketServer;
+import io.rsocket.transport.ClientTransport;
 import io.rsocket.transport.netty.server.CloseableChannel;
 import io.rsocket.transport.netty.server.TcpServerTransport;
 import io.rsocket.util.DefaultPayload;
@@ -28,7 +30,12 @@ class StreamIdsTests {
 
 	@Test
 	void requesterOfThisVersionOfRSocketGivesItsIdsOut() {
-		assertThat(StreamIds.method()).isNotNull();
+		EmbeddedWire wire = new EmbeddedWire(RpcConnectionFactory.clientLimits(1024));
+		ClientTransport transport = () -> Mono.just(wire.connection());
+		RSocket requester = RSocketConnector.create().connect(transport).block(SOON);
+		assertThat(StreamIds.of(requester).getAsInt()).isEqualTo(1);
+		requester.fireAndForget(DefaultPayload.create("next")).block(SOON);
+		assertThat(wire.close()).singleElement().asString().startsWith("3:REQUEST_FNF");
 	}
 
 	@Test

@@ -7,11 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.netty.resolver.dns.DefaultDnsServerAddressStreamProvider;
 import io.netty.resolver.dns.SequentialDnsServerAddressStreamProvider;
+import io.netty.util.NetUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.asm.ClassReader;
+
+import io.rpcnet.StringConstants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,6 +34,17 @@ class NameServersTests {
 		Files.writeString(this.directory.resolve("resolv.conf"), content);
 		assertThat(serversIfNettyReturns("8.8.8.8", "8.8.4.4")).isEmpty();
 		assertThat(serversIfNettyReturns("2001:4860:4860::8888", "2001:4860:4860::8844")).isEmpty();
+	}
+
+	// Netty returns them only on a machine without name servers, so read its class file
+	@Test
+	void eachFallbackOfThisVersionOfNettyIsRecognized() throws IOException {
+		List<String> strings = StringConstants
+			.of(new ClassReader(DefaultDnsServerAddressStreamProvider.class.getName()));
+		String[] ipv4 = strings.stream().filter(NetUtil::isValidIpV4Address).toArray(String[]::new);
+		String[] ipv6 = strings.stream().filter(NetUtil::isValidIpV6Address).toArray(String[]::new);
+		assertThat(List.of(ipv4, ipv6))
+			.allMatch((servers) -> servers.length > 0 && serversIfNettyReturns(servers).isEmpty());
 	}
 
 	@Test
