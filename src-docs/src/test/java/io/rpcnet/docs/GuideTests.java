@@ -117,8 +117,8 @@ class GuideTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "README.md", "CONTRIBUTING.md", "CHANGELOG.md", "RELEASING.md", "SECURITY.md",
-			"UPGRADING.md", "benchmarks/README.md", "benchmarks/RESULTS.md", "deploy/README.md",
+	@ValueSource(strings = { "README.md", "ARCHITECTURE.md", "CONTRIBUTING.md", "CHANGELOG.md", "RELEASING.md",
+			"SECURITY.md", "UPGRADING.md", "benchmarks/README.md", "benchmarks/RESULTS.md", "deploy/README.md",
 			"deploy/logging/README.md", "deploy/systemd/README.md", "sample-greeter/README.md" })
 	void eachLinkFromMarkdownLeadsSomewhere(String file) throws IOException {
 		for (MatchResult link : matches(MARKDOWN_LINK, Files.readString(Path.of("..", file))).toList()) {
