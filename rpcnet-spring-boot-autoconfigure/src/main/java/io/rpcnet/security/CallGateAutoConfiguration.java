@@ -62,7 +62,7 @@ public final class CallGateAutoConfiguration {
 	 */
 	private static final int THREADS = 4;
 
-	private static final int MOST_WAITING = 1000;
+	private static final int MAX_WAITING = 1000;
 
 	/** Verified tokens may take an eighth of the heap. */
 	private static final int PART_OF_HEAP = 8;
@@ -83,8 +83,7 @@ public final class CallGateAutoConfiguration {
 		TokenReader reader = new TokenReader(settings, decoders.http(), own.rolePrefix(),
 				TokenConverters.find(own, decoders.http()));
 		return new TokenCallers(decoder, reader,
-				() -> RpcThreads.of(application.getClassLoader())
-					.boundedElastic("rpcnet-tokens", THREADS, MOST_WAITING),
+				() -> RpcThreads.of(application.getClassLoader()).boundedElastic("rpcnet-tokens", THREADS, MAX_WAITING),
 				EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
 	}
 

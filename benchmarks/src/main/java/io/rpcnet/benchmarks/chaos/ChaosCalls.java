@@ -101,11 +101,11 @@ final class ChaosCalls extends ClusterCalls {
 	 * Wait until no member is left of a process that was killed.
 	 * @param label its label
 	 * @param process its id
-	 * @param patience how long to wait at most
+	 * @param maxWait how long to wait at most
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	void awaitEnd(String label, String process, Duration patience) throws InterruptedException {
-		await(() -> named(label).map(Node::id).noneMatch(process::equals), patience,
+	void awaitEnd(String label, String process, Duration maxWait) throws InterruptedException {
+		await(() -> named(label).map(Node::id).noneMatch(process::equals), maxWait,
 				"the killed process of %s to leave the cluster".formatted(label));
 	}
 

@@ -38,7 +38,7 @@ public final class Fairness extends Tool {
 
 	private static final int WARM_UP_CALLS_PER_SECOND = 5000;
 
-	private static final int MOST_WARM_UPS = 10;
+	private static final int MAX_WARM_UPS = 10;
 
 	/** Compilers that spend less in a round of warming up count as quiet. */
 	private static final long QUIET_MILLIS = 120;
@@ -115,7 +115,7 @@ public final class Fairness extends Tool {
 	}
 
 	private void warmUp(Entrant<BulkContender> contender, Jvm server, Jvm client) throws IOException {
-		for (int i = 0; i < MOST_WARM_UPS; i++) {
+		for (int i = 0; i < MAX_WARM_UPS; i++) {
 			long before = Sample.compileMillis(server, client);
 			for (Beside beside : Beside.values()) {
 				measure(client, beside, WARM_UP_CALLS_PER_SECOND, WARM_UP);

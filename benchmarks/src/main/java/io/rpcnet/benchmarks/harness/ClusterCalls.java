@@ -52,11 +52,11 @@ public abstract class ClusterCalls implements AutoCloseable {
 	/**
 	 * Wait until nodes are up, as this member sees them.
 	 * @param labels the labels of the nodes
-	 * @param patience how long to wait at most
+	 * @param maxWait how long to wait at most
 	 * @throws InterruptedException if the thread is interrupted
 	 */
-	public final void await(List<String> labels, Duration patience) throws InterruptedException {
-		await(() -> up().containsAll(labels), patience, labels + " to join; there are " + up());
+	public final void await(List<String> labels, Duration maxWait) throws InterruptedException {
+		await(() -> up().containsAll(labels), maxWait, labels + " to join; there are " + up());
 	}
 
 	private List<String> up() {
@@ -71,11 +71,11 @@ public abstract class ClusterCalls implements AutoCloseable {
 		return this.context.getBean(NodeRegistry.class).all();
 	}
 
-	public static void await(BooleanSupplier condition, Duration patience, String what) throws InterruptedException {
-		long end = System.nanoTime() + patience.toNanos();
+	public static void await(BooleanSupplier condition, Duration maxWait, String what) throws InterruptedException {
+		long end = System.nanoTime() + maxWait.toNanos();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() > end) {
-				throw new IllegalStateException("waited %d s for %s".formatted(patience.toSeconds(), what));
+				throw new IllegalStateException("waited %d s for %s".formatted(maxWait.toSeconds(), what));
 			}
 			TimeUnit.MILLISECONDS.sleep(20);
 		}

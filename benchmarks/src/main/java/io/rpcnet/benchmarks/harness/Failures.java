@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 public final class Failures {
 
-	private static final int MOST_SHOWN = 20;
+	private static final int MAX_SHOWN = 20;
 
 	private final Map<String, AtomicInteger> counts = new ConcurrentSkipListMap<>();
 
@@ -26,7 +26,7 @@ public final class Failures {
 	public void print() {
 		this.counts.entrySet()
 			.stream()
-			.limit(MOST_SHOWN)
+			.limit(MAX_SHOWN)
 			.forEach((failure) -> System.out.printf("%d times %s%n", failure.getValue().get(), failure.getKey()));
 	}
 

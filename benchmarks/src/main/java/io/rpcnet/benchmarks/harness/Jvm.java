@@ -39,7 +39,7 @@ public final class Jvm implements AutoCloseable {
 	/**
 	 * More than any command of a healthy JVM takes, however busy the machine.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(60);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
 	private static final int TAIL_LINES = 15;
 
@@ -174,15 +174,15 @@ public final class Jvm implements AutoCloseable {
 	 * Wait for the answer to the oldest command that has none.
 	 * @param <T> the answer's type
 	 * @param type the answer's type
-	 * @param patience how long to wait at most
+	 * @param maxWait how long to wait at most
 	 * @return the answer
 	 * @throws IOException if the command failed, no answer came in time, or the JVM has
 	 * ended
 	 */
-	public <T> T hear(Class<T> type, Duration patience) throws IOException {
-		String line = next(patience);
+	public <T> T hear(Class<T> type, Duration maxWait) throws IOException {
+		String line = next(maxWait);
 		if (line == null) {
-			throw hung(patience);
+			throw hung(maxWait);
 		}
 		if (line.equals(ENDED)) {
 			this.answers.add(ENDED);
@@ -191,9 +191,9 @@ public final class Jvm implements AutoCloseable {
 		return result(Pipe.JSON.readValue(line.substring(Pipe.ANSWER.length()), Pipe.Answer.class), type);
 	}
 
-	private @Nullable String next(Duration patience) throws IOException {
+	private @Nullable String next(Duration maxWait) throws IOException {
 		try {
-			return this.answers.poll(patience.toMillis(), TimeUnit.MILLISECONDS);
+			return this.answers.poll(maxWait.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -201,11 +201,11 @@ public final class Jvm implements AutoCloseable {
 		}
 	}
 
-	private IOException hung(Duration patience) {
+	private IOException hung(Duration maxWait) {
 		String threads = dump();
 		close();
 		return new IOException("the %s did not answer to %s within %d s and was ended; its threads are in %s; %s"
-			.formatted(this.name, this.lastCommand, patience.toSeconds(), threads, errors()));
+			.formatted(this.name, this.lastCommand, maxWait.toSeconds(), threads, errors()));
 	}
 
 	private String dump() {
@@ -252,12 +252,12 @@ public final class Jvm implements AutoCloseable {
 	}
 
 	public <T> T ask(String command, Class<T> type) throws IOException {
-		return ask(command, type, PATIENCE);
+		return ask(command, type, MAX_WAIT);
 	}
 
-	public <T> T ask(String command, Class<T> type, Duration patience) throws IOException {
+	public <T> T ask(String command, Class<T> type, Duration maxWait) throws IOException {
 		say(command);
-		return hear(type, patience);
+		return hear(type, maxWait);
 	}
 
 	public void order(String command) throws IOException {

@@ -29,7 +29,7 @@ import io.rpcnet.benchmarks.harness.Certificates;
  */
 final class RSocketConnections implements Connections {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(20);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(20);
 
 	private final byte[] encoded = new CBORMapper().writeValueAsBytes(EchoRecord.SAMPLE);
 
@@ -65,12 +65,12 @@ final class RSocketConnections implements Connections {
 			.metadataMimeType(WellKnownMimeType.MESSAGE_RSOCKET_COMPOSITE_METADATA.getString());
 		for (int i = 0; i < number; i++) {
 			RSocket socket = Objects
-				.requireNonNull(connector.connect(TcpClientTransport.create(client)).block(PATIENCE));
+				.requireNonNull(connector.connect(TcpClientTransport.create(client)).block(MAX_WAIT));
 			this.sockets.add(socket);
 			Objects
 				.requireNonNull(
 						socket.requestResponse(ByteBufPayload.create(Unpooled.wrappedBuffer(this.encoded), metadata()))
-							.block(PATIENCE))
+							.block(MAX_WAIT))
 				.release();
 		}
 	}

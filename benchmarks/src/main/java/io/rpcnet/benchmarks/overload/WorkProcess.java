@@ -17,7 +17,7 @@ import io.rpcnet.benchmarks.harness.Sample;
  */
 public final class WorkProcess {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
 	private final WorkContender contender;
 
@@ -58,7 +58,7 @@ public final class WorkProcess {
 	private boolean connect(int port, Duration deadline) throws InterruptedException {
 		this.deadline = deadline;
 		this.client.connect(port, deadline, this.certificates);
-		long end = System.nanoTime() + PATIENCE.toNanos();
+		long end = System.nanoTime() + MAX_WAIT.toNanos();
 		while (offer(20, Duration.ofMillis(100)).good() == 0) {
 			if (System.nanoTime() > end) {
 				throw new IllegalStateException("no call is answered in time");

@@ -26,7 +26,7 @@ final class Pair implements AutoCloseable {
 	private static final Duration LEAD = Duration.ofMillis(300);
 
 	/** A pinned JVM cannot leave a processor that other programs keep busy. */
-	private static final Duration START_PATIENCE = Duration.ofMinutes(5);
+	private static final Duration START_MAX_WAIT = Duration.ofMinutes(5);
 
 	private final Jvm server;
 
@@ -41,11 +41,11 @@ final class Pair implements AutoCloseable {
 		this.director = entrant.contender().isForwarded()
 				? entrant.start(pinning.launcher(2), ServerProcess.class, options, certificates) : null;
 		try {
-			int port = this.server.ask("start", Integer.class, START_PATIENCE);
+			int port = this.server.ask("start", Integer.class, START_MAX_WAIT);
 			if (this.director != null) {
-				port = this.director.ask("forward " + port, Integer.class, START_PATIENCE);
+				port = this.director.ask("forward " + port, Integer.class, START_MAX_WAIT);
 			}
-			this.client.ask("connect " + port, Boolean.class, START_PATIENCE);
+			this.client.ask("connect " + port, Boolean.class, START_MAX_WAIT);
 		}
 		catch (IOException ex) {
 			close();

@@ -28,7 +28,7 @@ public final class StartUpProcess {
 
 	static final String FIRST_CALL = "benchmarks.first-call";
 
-	private static final int MOST_STEPS = 25;
+	private static final int MAX_STEPS = 25;
 
 	private StartUpProcess() {
 	}
@@ -71,7 +71,7 @@ public final class StartUpProcess {
 		return timeline.getEvents()
 			.stream()
 			.sorted((one, other) -> other.getDuration().compareTo(one.getDuration()))
-			.limit(MOST_STEPS)
+			.limit(MAX_STEPS)
 			.map(StartUpProcess::describe)
 			.collect(Collectors.joining("; "))
 			.replaceAll("[\\\\\"\\p{Cntrl}]", " ");

@@ -11,20 +11,20 @@ import org.jspecify.annotations.Nullable;
 public interface Receiver {
 
 	/**
-	 * Take an item.
+	 * Handle an item.
 	 * @throws IOException if the node may not send it
 	 */
 	default void next(byte[] data) throws IOException {
 	}
 
 	/**
-	 * Take notice that the node wants more items.
+	 * Handle a request of the node for more items.
 	 */
 	default void requested(int items) {
 	}
 
 	/**
-	 * Take the end, which comes once.
+	 * Handle the end of the call. Called exactly once.
 	 * @param failure the reason, or null after success
 	 */
 	void end(@Nullable CallFailedException failure);

@@ -143,7 +143,7 @@ public final class MethodAwareSelector implements NodeSelector {
 	private Mono<Void> settled(NodeConnection candidate) {
 		// A node that is connected to for the first time may be the only one
 		Mono<Void> first = candidate.firstResponse();
-		Mono<Void> connected = (first != null) ? first.take(KnownMethods.PATIENCE, RpcScheduler.TIMERS.get())
+		Mono<Void> connected = (first != null) ? first.take(KnownMethods.MAX_WAIT, RpcScheduler.TIMERS.get())
 				: Mono.empty();
 		return this.oneWay ? connected.then(Mono.defer(() -> ask(candidate))) : connected;
 	}

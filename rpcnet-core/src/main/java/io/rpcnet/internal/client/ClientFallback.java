@@ -55,7 +55,7 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	private static @Nullable String reason(Throwable failure) {
 		for (Throwable cause : Causes.of(failure).toList()) {
 			if (cause instanceof RpcException known) {
-				return isOfService(known) ? known.status().name().toLowerCase(Locale.ROOT) : null;
+				return isServiceFailure(known) ? known.status().name().toLowerCase(Locale.ROOT) : null;
 			}
 			if (cause instanceof TimeoutException) {
 				return "deadline_exceeded";
@@ -67,7 +67,7 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 		return null;
 	}
 
-	private static boolean isOfService(RpcException failure) {
+	private static boolean isServiceFailure(RpcException failure) {
 		return switch (failure.status()) {
 			case UNAVAILABLE, UNIMPLEMENTED, DEADLINE_EXCEEDED, ABORTED -> true;
 			case RESOURCE_EXHAUSTED -> !isOversizedRequest(failure);

@@ -24,7 +24,7 @@ import io.rpcnet.internal.net.HostAndPort;
  */
 final class LostMembers implements EarlierMembers {
 
-	private static final int MOST = 200;
+	private static final int MAX_MEMBERS = 200;
 
 	private static final long REMEMBERED = Duration.ofDays(1).toNanos();
 
@@ -54,7 +54,7 @@ final class LostMembers implements EarlierMembers {
 		this.lost.remove(address);
 		if (event instanceof NodeFailed) {
 			this.lost.put(address, new Loss(event.node(), this.clock.getAsLong()));
-			if (this.lost.size() > MOST) {
+			if (this.lost.size() > MAX_MEMBERS) {
 				this.lost.remove(this.lost.keySet().iterator().next());
 			}
 		}

@@ -18,7 +18,7 @@ import io.rpcnet.internal.net.HostAndPort;
  */
 final class SeedStates {
 
-	private static final int MOST_SHOWN = 3;
+	private static final int MAX_SHOWN = 3;
 
 	// By seed, then by resolved address
 	private final Map<HostAndPort, Map<String, AddressState>> states = new LinkedHashMap<>();
@@ -124,7 +124,7 @@ final class SeedStates {
 	 * SYNC_ACK
 	 */
 	synchronized String describe(String noResponse) {
-		return addresses().limit(MOST_SHOWN)
+		return addresses().limit(MAX_SHOWN)
 			.map((entry) -> entry.getKey() + " " + entry.getValue().describe(noResponse))
 			.collect(Collectors.joining(" "));
 	}

@@ -20,7 +20,7 @@ final class AttachmentOpening extends FirstFrame {
 
 	private final boolean encrypted;
 
-	private final Duration patience;
+	private final Duration maxWait;
 
 	private @Nullable Runnable opening;
 
@@ -28,12 +28,12 @@ final class AttachmentOpening extends FirstFrame {
 	 * Create the handler of a new connection.
 	 * @param attachments decides about workers
 	 * @param encrypted whether a handshake comes first
-	 * @param patience how long to wait for the first frame
+	 * @param maxWait how long to wait for the first frame
 	 */
-	AttachmentOpening(Attachments attachments, boolean encrypted, Duration patience) {
+	AttachmentOpening(Attachments attachments, boolean encrypted, Duration maxWait) {
 		super((context, frame) -> turn(context.channel(), frame, attachments));
 		this.encrypted = encrypted;
-		this.patience = patience;
+		this.maxWait = maxWait;
 	}
 
 	private static boolean turn(Channel channel, ByteBuf frame, Attachments attachments) {
@@ -76,7 +76,7 @@ final class AttachmentOpening extends FirstFrame {
 			if (!context.isRemoved()) {
 				passOn(context);
 			}
-		}, this.patience.toMillis(), TimeUnit.MILLISECONDS);
+		}, this.maxWait.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	@Override

@@ -35,7 +35,7 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 	 */
 	private static final double JITTER = 0.1;
 
-	private static final Duration PATIENCE = Duration.ofSeconds(30);
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(30);
 
 	private static final Duration LOOK_PERIOD = Duration.ofSeconds(1);
 
@@ -102,21 +102,21 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 	}
 
 	private void distrust(DistrustedPeer peer, Replacement replacement) {
-		Duration patience = peer.revoked() ? Duration.ZERO : PATIENCE;
+		Duration gracePeriod = peer.revoked() ? Duration.ZERO : GRACE_PERIOD;
 		logger.info("Closing the connection with {} within {} s, because its certificate is no longer trusted: {}",
-				this.connection.remoteAddress(), patience.toSeconds(), Printable.text(peer.reason()));
+				this.connection.remoteAddress(), gracePeriod.toSeconds(), Printable.text(peer.reason()));
 		replacement.ask();
-		endWithin(patience, "The certificate is no longer trusted");
+		endWithin(gracePeriod, "The certificate is no longer trusted");
 	}
 
-	private void endWithin(Duration patience, String reason) {
-		long latest = System.nanoTime() + patience.toNanos();
+	private void endWithin(Duration gracePeriod, String reason) {
+		long latest = System.nanoTime() + gracePeriod.toNanos();
 		if (this.looks == null || latest - this.latest < 0) {
 			this.latest = latest;
 			this.reason = reason;
 		}
 		if (this.looks == null) {
-			long period = Math.max(1, Math.min(patience.toNanos() / 2, LOOK_PERIOD.toNanos()));
+			long period = Math.max(1, Math.min(gracePeriod.toNanos() / 2, LOOK_PERIOD.toNanos()));
 			this.looks = this.connection.timer().repeat(this::look, 0, period);
 		}
 	}

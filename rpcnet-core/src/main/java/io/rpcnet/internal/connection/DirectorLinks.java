@@ -56,7 +56,7 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 	private static final Duration SPREAD = Duration.ofMillis(500);
 
 	/** After so many connections to known directors in a row, the search pauses. */
-	private static final int MOST_REPEATS = 10;
+	private static final int MAX_REPEATS = 10;
 
 	private final AttachedRpcServer.Settings settings;
 
@@ -229,11 +229,11 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 
 	private void planNext() {
 		boolean incomplete = isIncomplete();
-		if (incomplete && this.repeats < MOST_REPEATS) {
+		if (incomplete && this.repeats < MAX_REPEATS) {
 			connectSoon();
 			return;
 		}
-		if (incomplete && this.repeats == MOST_REPEATS) {
+		if (incomplete && this.repeats == MAX_REPEATS) {
 			this.warnings.warn("This worker has not reached all directors through {}: {}", this.settings.directors(),
 					"'rpcnet.node.attach-to' must list every director, or a load balancer in front of all directors");
 		}

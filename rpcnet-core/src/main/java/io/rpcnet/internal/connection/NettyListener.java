@@ -43,11 +43,11 @@ record NettyListener(Channel channel, InetSocketAddress address,
 
 	/**
 	 * Close all connections, each after its queued frames are sent.
-	 * @param patience how long to wait first for the peers to close them
+	 * @param gracePeriod how long to wait first for the peers to close them
 	 * @return completes when all connections are closed
 	 */
-	Mono<Void> closeConnections(Duration patience) {
-		return allClosed().timeout(patience, Mono.empty(), RpcScheduler.TIMERS.get())
+	Mono<Void> closeConnections(Duration gracePeriod) {
+		return allClosed().timeout(gracePeriod, Mono.empty(), RpcScheduler.TIMERS.get())
 			.then(Mono.fromRunnable(() -> this.connections.forEach(NettyListener::closeWhenSent)))
 			.then(allClosed())
 			.then(Mono.create((sink) -> this.connections.close().addListener((future) -> sink.success())));

@@ -36,7 +36,7 @@ record WorkerAdmission(AttachGrants grants, WarningThrottle warnings) {
 	private static final int MAX_CONTRACTS = 256;
 
 	/** How many contracts a message names. */
-	private static final int MOST_NAMED = 10;
+	private static final int MAX_NAMED = 10;
 
 	/**
 	 * Return the node of a worker that attaches.
@@ -79,7 +79,7 @@ record WorkerAdmission(AttachGrants grants, WarningThrottle warnings) {
 			.stream()
 			.map(NodeContract::name)
 			.distinct()
-			.limit(MOST_NAMED)
+			.limit(MAX_NAMED)
 			.collect(Collectors.joining(", ")));
 		if (served.isEmpty()) {
 			throw new RpcException(RpcStatus.PERMISSION_DENIED,

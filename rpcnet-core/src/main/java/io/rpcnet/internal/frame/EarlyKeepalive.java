@@ -23,7 +23,7 @@ final class EarlyKeepalive {
 
 	private long begin;
 
-	private long patience;
+	private long maxWait;
 
 	EarlyKeepalive(LongSupplier clock) {
 		this.clock = clock;
@@ -36,7 +36,7 @@ final class EarlyKeepalive {
 	void setUp(int interval) {
 		this.begin = this.clock.getAsLong();
 		// Only half of it, as a delayed frame may arrive close to the one before
-		this.patience = TimeUnit.MILLISECONDS.toNanos(interval) / 2;
+		this.maxWait = TimeUnit.MILLISECONDS.toNanos(interval) / 2;
 	}
 
 	/**
@@ -44,7 +44,7 @@ final class EarlyKeepalive {
 	 */
 	void received(ByteBuf frame) {
 		boolean bare = frame.readableBytes() == LENGTH && KeepAliveFrameCodec.respondFlag(frame);
-		if (bare && this.clock.getAsLong() - this.begin < this.patience) {
+		if (bare && this.clock.getAsLong() - this.begin < this.maxWait) {
 			this.seen.tryEmitEmpty();
 		}
 	}

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class GracefulClose {
 
 	/** How long to wait for a peer that reads nothing of what is unsent. */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
 	/** How many times to wait for a peer that reads some of it. */
 	private static final int LOOKS = 6;
@@ -62,7 +62,7 @@ final class GracefulClose {
 
 	private void lookLater() {
 		if (this.channel.isOpen() && !this.told) {
-			this.channel.eventLoop().schedule(this::look, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+			this.channel.eventLoop().schedule(this::look, GRACE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
 		}
 	}
 

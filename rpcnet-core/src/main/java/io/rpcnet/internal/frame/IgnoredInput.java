@@ -11,7 +11,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
  */
 final class IgnoredInput extends ChannelInboundHandlerAdapter {
 
-	private static final int MOST = 1024 * 1024;
+	private static final int MAX_BYTES = 1024 * 1024;
 
 	private int bytes;
 
@@ -20,7 +20,7 @@ final class IgnoredInput extends ChannelInboundHandlerAdapter {
 		ByteBuf in = (ByteBuf) message;
 		this.bytes += in.readableBytes();
 		in.release();
-		if (this.bytes > MOST) {
+		if (this.bytes > MAX_BYTES) {
 			// Not through the TLS handler, which would first wait for the peer to read
 			context.close();
 		}

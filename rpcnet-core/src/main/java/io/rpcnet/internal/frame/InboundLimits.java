@@ -41,7 +41,7 @@ final class InboundLimits {
 	 * No correct peer comes near this, and each of these unexpected frames costs less
 	 * than a request.
 	 */
-	static final int MOST_UNEXPECTED = 1000;
+	static final int MAX_UNEXPECTED_FRAMES = 1000;
 
 	private static final long MINUTE = TimeUnit.MINUTES.toNanos(1);
 
@@ -190,7 +190,7 @@ final class InboundLimits {
 			this.countedSince = now;
 			this.unexpected = 0;
 		}
-		if (++this.unexpected > MOST_UNEXPECTED) {
+		if (++this.unexpected > MAX_UNEXPECTED_FRAMES) {
 			close("it keeps sending unexpected frames, %d within a minute".formatted(this.unexpected));
 		}
 	}

@@ -38,7 +38,7 @@ final class SendWindow {
 	private static final long TOLERATED_DELAY = TimeUnit.MICROSECONDS.toNanos(100);
 
 	/** A peer that has not responded by then is assumed never to respond. */
-	private static final long PATIENCE = TimeUnit.SECONDS.toNanos(5);
+	private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(5);
 
 	/** The data of a probe; the last two bytes are its number. */
 	private static final long FRAGMENTS_MARK = 0x7270636e_65740000L;
@@ -104,7 +104,7 @@ final class SendWindow {
 	 * waiting for it and open the window.
 	 */
 	boolean tryOpen() {
-		if (this.probing && this.clock.getAsLong() - this.probedAt >= PATIENCE) {
+		if (this.probing && this.clock.getAsLong() - this.probedAt >= MAX_WAIT) {
 			this.probing = false;
 			this.underWay = 0;
 			this.size = LARGEST;
@@ -125,22 +125,22 @@ final class SendWindow {
 			loop.schedule(() -> {
 				this.watched = false;
 				task.run();
-			}, patience(), TimeUnit.NANOSECONDS);
+			}, maxWait(), TimeUnit.NANOSECONDS);
 		}
 	}
 
 	/**
 	 * Return how long a closed window still waits for a response, in nanoseconds.
 	 */
-	long patience() {
-		return this.probing ? Math.max(0, this.probedAt + PATIENCE - this.clock.getAsLong()) : PATIENCE;
+	long maxWait() {
+		return this.probing ? Math.max(0, this.probedAt + MAX_WAIT - this.clock.getAsLong()) : MAX_WAIT;
 	}
 
 	/**
 	 * Return whether the peer may still be receiving what was sent.
 	 */
 	boolean isUnderWay() {
-		return this.probing && this.clock.getAsLong() - this.probedAt < PATIENCE;
+		return this.probing && this.clock.getAsLong() - this.probedAt < MAX_WAIT;
 	}
 
 	/**

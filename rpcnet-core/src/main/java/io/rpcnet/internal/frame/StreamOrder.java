@@ -14,7 +14,7 @@ final class StreamOrder {
 	/** A request that is cancelled before it is sent leaves out one id. */
 	private static final int USUAL_STEP = 2;
 
-	private static final int MOST_LEFT_OUT = 1000;
+	private static final int MAX_LEFT_OUT = 1000;
 
 	private static final int FIRST_ERROR_OF_CONNECTIONS = 0x101;
 
@@ -115,7 +115,7 @@ final class StreamOrder {
 		int step = (streamId - this.lastRemote) / 2;
 		this.lastRemote = streamId;
 		this.leftOut = Math.max(0, this.leftOut + step - USUAL_STEP);
-		return this.leftOut <= MOST_LEFT_OUT;
+		return this.leftOut <= MAX_LEFT_OUT;
 	}
 
 }

@@ -54,7 +54,7 @@ public final class ClusterReadiness implements SmartLifecycle, AutoCloseable {
 
 	private final Supplier<View> view;
 
-	private final Duration patience;
+	private final Duration gracePeriod;
 
 	private final Damping damping;
 
@@ -78,8 +78,8 @@ public final class ClusterReadiness implements SmartLifecycle, AutoCloseable {
 		this.minWorkers = (settings.minWorkers() != null) ? settings.minWorkers() : (role == NodeRole.DIRECTOR) ? 1 : 0;
 		settings.requiredContracts().forEach((name) -> this.required.put(name, RelaxedName.of(name)));
 		this.view = view;
-		this.patience = settings.damping();
-		this.damping = new Damping(this.patience, clock);
+		this.gracePeriod = settings.damping();
+		this.damping = new Damping(this.gracePeriod, clock);
 		this.log = new ReadinessLog(clock);
 	}
 
@@ -172,7 +172,7 @@ public final class ClusterReadiness implements SmartLifecycle, AutoCloseable {
 		}
 		Judgement now = judge();
 		if (now.ready() && !now.lacking().isEmpty()) {
-			judgeIn(this.patience);
+			judgeIn(this.gracePeriod);
 		}
 	}
 
@@ -315,14 +315,14 @@ public final class ClusterReadiness implements SmartLifecycle, AutoCloseable {
 	public record Judgement(boolean ready, NodeState state, int workersAvailable, int minWorkers, int clusterSize,
 			Map<String, Integer> requiredContracts, List<String> lacking, List<String> unreachable, int otherRegions) {
 
-		private static final int MOST_NAMED = 3;
+		private static final int MAX_NAMED = 3;
 
 		String explanation() {
 			String missing = String.join(". ", this.lacking) + ".";
 			if (this.unreachable.isEmpty()) {
 				return missing;
 			}
-			String named = this.unreachable.stream().limit(MOST_NAMED).collect(Collectors.joining(" "));
+			String named = this.unreachable.stream().limit(MAX_NAMED).collect(Collectors.joining(" "));
 			return "%s Nodes without a connection: %d. %s".formatted(missing, this.unreachable.size(), named);
 		}
 

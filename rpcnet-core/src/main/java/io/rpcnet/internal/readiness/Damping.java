@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Damping {
 
-	private final long patience;
+	private final long gracePeriod;
 
 	private final LongSupplier clock;
 
@@ -22,11 +22,11 @@ final class Damping {
 
 	/**
 	 * Create damping for a condition that has not been met yet.
-	 * @param patience how long the condition may fail; zero for no damping
+	 * @param gracePeriod how long the condition may fail; zero for no damping
 	 * @param clock the time in nanoseconds, from any origin
 	 */
-	Damping(Duration patience, LongSupplier clock) {
-		this.patience = patience.toNanos();
+	Damping(Duration gracePeriod, LongSupplier clock) {
+		this.gracePeriod = gracePeriod.toNanos();
 		this.clock = clock;
 	}
 
@@ -41,7 +41,7 @@ final class Damping {
 		else if (this.met) {
 			long now = this.clock.getAsLong();
 			this.failingSince = (this.failingSince != null) ? this.failingSince : now;
-			this.met = now - this.failingSince < this.patience;
+			this.met = now - this.failingSince < this.gracePeriod;
 		}
 		return this.met;
 	}

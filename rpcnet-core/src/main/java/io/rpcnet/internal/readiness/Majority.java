@@ -43,9 +43,9 @@ public final class Majority implements AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(ClusterMembership.class);
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
-	private static final int MOST_NAMED = 10;
+	private static final int MAX_NAMED = 10;
 
 	private final int size;
 
@@ -149,7 +149,7 @@ public final class Majority implements AutoCloseable {
 		if (this.joining && this.minority == null) {
 			// Adding all members of a large cluster takes time, so the wait starts again,
 			// unless the member has already waited
-			this.outnumberedSince = census.minority() ? this.clock.getAsLong() - PATIENCE.toNanos() : null;
+			this.outnumberedSince = census.minority() ? this.clock.getAsLong() - GRACE_PERIOD.toNanos() : null;
 		}
 	}
 
@@ -198,10 +198,10 @@ public final class Majority implements AutoCloseable {
 		Long since = this.outnumberedSince;
 		if (since == null) {
 			this.outnumberedSince = now;
-			RpcScheduler.BACKGROUND.get().schedule(this::judge, PATIENCE.toMillis() + 1, TimeUnit.MILLISECONDS);
+			RpcScheduler.BACKGROUND.get().schedule(this::judge, GRACE_PERIOD.toMillis() + 1, TimeUnit.MILLISECONDS);
 			return null;
 		}
-		if (now - since < PATIENCE.toNanos()) {
+		if (now - since < GRACE_PERIOD.toNanos()) {
 			return null;
 		}
 		Minority before = this.minority;
@@ -216,8 +216,8 @@ public final class Majority implements AutoCloseable {
 
 	private String missing() {
 		List<Loss> losses = this.expected.losses();
-		String named = losses.stream().limit(MOST_NAMED).map(Loss::describe).collect(Collectors.joining(", "));
-		return (losses.size() > MOST_NAMED) ? named + " and %d more".formatted(losses.size() - MOST_NAMED) : named;
+		String named = losses.stream().limit(MAX_NAMED).map(Loss::describe).collect(Collectors.joining(", "));
+		return (losses.size() > MAX_NAMED) ? named + " and %d more".formatted(losses.size() - MAX_NAMED) : named;
 	}
 
 	private String roles() {

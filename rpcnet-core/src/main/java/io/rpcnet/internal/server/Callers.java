@@ -23,7 +23,7 @@ public final class Callers {
 	static final String OTHERS = "others";
 
 	/** The limit of names, and of node ids within each name. */
-	static final int MOST = 100;
+	static final int MAX_CALLERS = 100;
 
 	private static final int LONGEST_NAME = 100;
 
@@ -45,10 +45,10 @@ public final class Callers {
 	 */
 	synchronized Connection connect(String name, @Nullable String nodeId) {
 		String shortened = name.substring(0, Math.min(name.length(), LONGEST_NAME));
-		if (!this.named.containsKey(shortened) && this.named.size() >= MOST) {
+		if (!this.named.containsKey(shortened) && this.named.size() >= MAX_CALLERS) {
 			this.named.values().removeIf(NameCounts::isDisconnected);
 		}
-		boolean fits = this.named.containsKey(shortened) || this.named.size() < MOST;
+		boolean fits = this.named.containsKey(shortened) || this.named.size() < MAX_CALLERS;
 		Counts counts = this.named.computeIfAbsent(fits ? shortened : OTHERS, (key) -> new NameCounts()).of(nodeId);
 		counts.connections++;
 		return new Connection(counts, new RpcPeer.Name(shortened, nodeId));
@@ -112,7 +112,7 @@ public final class Callers {
 		}
 
 		private boolean hasCapacityFor(String nodeId) {
-			return this.nodes.size() < MOST || this.nodes.containsKey(nodeId);
+			return this.nodes.size() < MAX_CALLERS || this.nodes.containsKey(nodeId);
 		}
 
 		private void evictDisconnected() {

@@ -30,9 +30,9 @@ final class RejectionNotifier {
 
 	private static final long PERIOD = Duration.ofHours(1).toNanos();
 
-	private static final int MOST_CERTIFICATES = 1000;
+	private static final int MAX_CERTIFICATES = 1000;
 
-	private static final int MOST_HOSTS = 10;
+	private static final int MAX_HOSTS = 10;
 
 	private final Supplier<List<RejectedPeerListener>> listeners;
 
@@ -79,11 +79,11 @@ final class RejectionNotifier {
 			this.since = now;
 			this.reported.clear();
 		}
-		if (this.reported.size() >= MOST_CERTIFICATES && !this.reported.containsKey(certificate)) {
+		if (this.reported.size() >= MAX_CERTIFICATES && !this.reported.containsKey(certificate)) {
 			return false;
 		}
 		Set<String> hosts = this.reported.computeIfAbsent(certificate, (key) -> new HashSet<>());
-		return hosts.size() < MOST_HOSTS && hosts.add(host);
+		return hosts.size() < MAX_HOSTS && hosts.add(host);
 	}
 
 	private void report(X509Certificate certificate, SocketAddress address, String reason) {

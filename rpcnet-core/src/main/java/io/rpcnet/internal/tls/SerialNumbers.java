@@ -28,7 +28,7 @@ final class SerialNumbers {
 	 * revocation list of the public CA GlobalSign had 4.7 MB after Heartbleed, when all
 	 * customers of CloudFlare got new certificates.
 	 */
-	static final DataSize MOST = DataSize.ofMegabytes(8);
+	static final DataSize MAX_FILE_SIZE = DataSize.ofMegabytes(8);
 
 	/** The formats of 'openssl x509 -serial', browsers and our endpoint. */
 	private static final Pattern FORM = Pattern
@@ -42,7 +42,7 @@ final class SerialNumbers {
 
 	private final Set<BigInteger> numbers;
 
-	private long bytesLeft = MOST.toBytes();
+	private long bytesLeft = MAX_FILE_SIZE.toBytes();
 
 	private @Nullable FailureAnalyzedException invalidLine;
 
@@ -96,7 +96,7 @@ final class SerialNumbers {
 		}
 		this.bytesLeft -= content.length;
 		if (this.bytesLeft < 0) {
-			throw unusable("its files are larger than %d MB in total.".formatted(MOST.toMegabytes()),
+			throw unusable("its files are larger than %d MB in total.".formatted(MAX_FILE_SIZE.toMegabytes()),
 					"Remove expired certificates, which are rejected anyway. If too many revoked "
 							+ "certificates remain, replace the certificate authority (CA) that issued them.");
 		}

@@ -23,7 +23,7 @@ import io.rpcnet.internal.tls.HandshakeTrustManager.Result;
  */
 final class TlsConnections {
 
-	private static final int MOST_FORMER = 1000;
+	private static final int MAX_FORMER = 1000;
 
 	private final Supplier<X509TrustManager> trust;
 
@@ -89,7 +89,7 @@ final class TlsConnections {
 			.concat(TlsMaterial.authorities(before).stream(), this.formerAuthorities.stream())
 			.filter((authority) -> !current.contains(authority))
 			.distinct()
-			.limit(MOST_FORMER)
+			.limit(MAX_FORMER)
 			.collect(Collectors.toUnmodifiableSet());
 	}
 

@@ -34,7 +34,7 @@ final class SimulatedCluster {
 	private static final Duration STEP = Duration.ofMillis(100);
 
 	// One of 1,000 members needs over eight minutes to probe all others
-	private static final Duration PATIENCE = Duration.ofMinutes(15);
+	private static final Duration MAX_WAIT = Duration.ofMinutes(15);
 
 	private final SimulatedNetwork network = new SimulatedNetwork();
 
@@ -176,7 +176,7 @@ final class SimulatedCluster {
 	Duration await(String description, BooleanSupplier condition) {
 		Duration waited = Duration.ZERO;
 		while (!condition.getAsBoolean()) {
-			assertThat(waited).as("the wait for %s at %d ms", description, millis()).isLessThan(PATIENCE);
+			assertThat(waited).as("the wait for %s at %d ms", description, millis()).isLessThan(MAX_WAIT);
 			pass(STEP);
 			waited = waited.plus(STEP);
 		}

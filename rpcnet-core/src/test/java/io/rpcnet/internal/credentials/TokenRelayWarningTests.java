@@ -24,7 +24,7 @@ class TokenRelayWarningTests {
 	}
 
 	@Test
-	void whenItCanThenAnonymousCallsAreNothingUnusual(CapturedOutput output) {
+	void whenTokensCanBeReadThenAnonymousCallsCauseNoWarning(CapturedOutput output) {
 		new TokenRelay("rpcnet.client.token.relay", true, () -> "").of(null, Context.empty());
 		assertThat(output).doesNotContain("is set, but");
 	}

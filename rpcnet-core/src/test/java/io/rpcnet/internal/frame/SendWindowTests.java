@@ -172,7 +172,7 @@ class SendWindowTests {
 		this.window.probe();
 		pass(Duration.ofMillis(4999));
 		assertThat(this.window.tryOpen()).isFalse();
-		assertThat(this.window.patience()).isEqualTo(Duration.ofMillis(1).toNanos());
+		assertThat(this.window.maxWait()).isEqualTo(Duration.ofMillis(1).toNanos());
 		pass(Duration.ofMillis(1));
 		assertThat(this.window.tryOpen()).isTrue();
 		assertThat(fill()).isEqualTo(32 * MIB);

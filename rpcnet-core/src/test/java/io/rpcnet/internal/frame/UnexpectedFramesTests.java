@@ -78,7 +78,7 @@ class UnexpectedFramesTests {
 	@MethodSource("framesOutOfPlace")
 	void peerThatGoesOnIsDisconnected(byte[] frame) throws IOException {
 		try {
-			for (int i = 0; i <= InboundLimits.MOST_UNEXPECTED; i++) {
+			for (int i = 0; i <= InboundLimits.MAX_UNEXPECTED_FRAMES; i++) {
 				this.peer.send(frame);
 			}
 		}

@@ -36,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class MajorityTests {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration GRACE_PERIOD = Duration.ofSeconds(5);
 
 	private final AtomicLong clock = new AtomicLong();
 
@@ -51,7 +51,7 @@ class MajorityTests {
 		join("b", "c");
 		fail("b", "c");
 		assertThat(this.majority.minority()).isNull();
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).satisfies((now) -> {
 			assertThat(now.seen()).isOne();
 			assertThat(now.expected()).isEqualTo(3);
@@ -66,7 +66,7 @@ class MajorityTests {
 	void whenOneOfThreeIsLostThenNothingHappens() {
 		join("b", "c");
 		fail("b");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNull();
 		assertThat(this.published).isEmpty();
 	}
@@ -75,7 +75,7 @@ class MajorityTests {
 	void whenTheyReturnThenThePartitionEnds() {
 		join("b", "c");
 		fail("b", "c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		pass(Duration.ofSeconds(10));
 		join("c");
 		assertThat(this.majority.minority()).isNull();
@@ -86,16 +86,16 @@ class MajorityTests {
 	void whenTheyReturnInTimeThenNothingIsReported() {
 		join("b", "c");
 		fail("b", "c");
-		pass(PATIENCE.minusMillis(1));
+		pass(GRACE_PERIOD.minusMillis(1));
 		join("b");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.published).isEmpty();
 	}
 
 	@Test
 	void clusterThatStartsIsNotCut() {
-		pass(PATIENCE);
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNull();
 	}
 
@@ -104,11 +104,11 @@ class MajorityTests {
 		join("b", "c");
 		this.membership.leave("b");
 		this.membership.leave("c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNull();
 		join("b", "c");
 		fail("b", "c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNotNull();
 	}
 
@@ -118,7 +118,7 @@ class MajorityTests {
 		this.membership.leave("b");
 		this.membership.leave("c");
 		fail("d", "e");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNotNull();
 	}
 
@@ -128,7 +128,7 @@ class MajorityTests {
 		Majority.of(settings(3), worker, this.published::add, this.clock::get);
 		List.of("a", "b", "c").forEach((label) -> worker.join(label, director(label)));
 		List.of("a", "b", "c").forEach(worker::leave);
-		this.clock.addAndGet(PATIENCE.toNanos());
+		this.clock.addAndGet(GRACE_PERIOD.toNanos());
 		worker.join("other", worker("other"));
 		assertThat(this.published).isEmpty();
 	}
@@ -142,7 +142,7 @@ class MajorityTests {
 		}
 		join("c");
 		fail("b", "c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(missing()).containsExactly("b", "c");
 	}
 
@@ -156,12 +156,12 @@ class MajorityTests {
 
 	@Test
 	void censusIsOfferedOnceTheClusterHasFormed() {
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.membership.offered()).isNull();
 		join("b", "c");
 		this.membership.leave("b");
 		fail("c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.membership.offered()).isEqualTo(census(2, true, "c"));
 	}
 
@@ -171,7 +171,7 @@ class MajorityTests {
 		this.membership.join("b", director("b"), census(expected, false));
 		assertThat(this.membership.offered()).isEqualTo(census(2, false));
 		this.membership.leave("b");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNull();
 	}
 
@@ -193,7 +193,7 @@ class MajorityTests {
 	void nodeThatJoinsAFormedClusterWaitsUntilItHasMetAllMembers() {
 		for (String label : List.of("worker-1", "worker-2", "worker-3")) {
 			this.membership.join(label, worker(label), census(3, false));
-			pass(PATIENCE.minusMillis(1));
+			pass(GRACE_PERIOD.minusMillis(1));
 		}
 		assertThat(this.published).isEmpty();
 		pass(Duration.ofMillis(1));
@@ -211,7 +211,7 @@ class MajorityTests {
 		join("b", "c");
 		fail("b", "c");
 		this.membership.join("worker", worker("worker"), census(1, false, "other"));
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(missing()).containsExactly("b", "c");
 	}
 
@@ -219,7 +219,7 @@ class MajorityTests {
 	void censusOfOtherSettingsIsIgnored() {
 		this.membership.join("a", worker("a"), new Census(NodeRole.DIRECTOR, 5, 5, List.of(), true));
 		this.membership.join("b", worker("b"), new Census(NodeRole.WORKER, 3, 3, List.of(), true));
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.published).isEmpty();
 	}
 
@@ -228,7 +228,7 @@ class MajorityTests {
 		join("b", "c");
 		this.membership.join("worker", TestNodes.node("worker", NodeRole.WORKER, NodeState.UP));
 		fail("b", "c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(this.majority.minority()).isNotNull();
 	}
 
@@ -246,7 +246,7 @@ class MajorityTests {
 		Majority off = watch(0);
 		join("b", "c");
 		fail("b", "c");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(off.minority()).isNull();
 	}
 
@@ -259,7 +259,7 @@ class MajorityTests {
 		}
 		this.membership.fail("attached/a");
 		this.membership.fail("attached/b");
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(workers.minority()).isNull();
 	}
 
@@ -271,7 +271,7 @@ class MajorityTests {
 		join("b", "c");
 		fail("b", "c");
 		assertThat(readiness.judge().ready()).isTrue();
-		pass(PATIENCE);
+		pass(GRACE_PERIOD);
 		assertThat(readiness.judge().ready()).isFalse();
 		assertThat(readiness.judge().lacking()).first().asString().contains("1 of 3 directors");
 		join("b");

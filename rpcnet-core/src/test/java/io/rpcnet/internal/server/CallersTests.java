@@ -29,19 +29,20 @@ class CallersTests {
 
 	@Test
 	void namesTakeNoMoreRoomThanTheyShould() {
-		List<Callers.Connection> connections = IntStream.range(0, Callers.MOST)
+		List<Callers.Connection> connections = IntStream.range(0, Callers.MAX_CALLERS)
 			.mapToObj((number) -> this.callers.connect("x".repeat(500) + number, null))
 			.toList();
 		assertThat(this.callers.all()).hasSize(1).allMatch((caller) -> caller.name().length() == 100);
 		connections.forEach(Callers.Connection::close);
-		IntStream.range(0, 2 * Callers.MOST).forEach((number) -> this.callers.connect("till-" + number, null));
-		assertThat(this.callers.all()).hasSize(Callers.MOST + 1)
-			.contains(new Callers.Caller(Callers.OTHERS, Callers.MOST, 0, List.of()));
+		IntStream.range(0, 2 * Callers.MAX_CALLERS).forEach((number) -> this.callers.connect("till-" + number, null));
+		assertThat(this.callers.all()).hasSize(Callers.MAX_CALLERS + 1)
+			.contains(new Callers.Caller(Callers.OTHERS, Callers.MAX_CALLERS, 0, List.of()));
 	}
 
 	@Test
 	void whoIsGoneMakesRoomForOthers() {
-		IntStream.range(0, Callers.MOST).forEach((number) -> this.callers.connect("till-" + number, null).close());
+		IntStream.range(0, Callers.MAX_CALLERS)
+			.forEach((number) -> this.callers.connect("till-" + number, null).close());
 		this.callers.connect("new", null);
 		assertThat(this.callers.all()).containsExactly(new Callers.Caller("new", 1, 0, List.of()));
 	}
@@ -59,11 +60,11 @@ class CallersTests {
 		Callers.Connection first = this.callers.connect("shop", "first");
 		first.count("shop.Stock.count");
 		first.close();
-		IntStream.range(0, 2 * Callers.MOST).forEach((number) -> this.callers.connect("shop", "web-" + number));
+		IntStream.range(0, 2 * Callers.MAX_CALLERS).forEach((number) -> this.callers.connect("shop", "web-" + number));
 		Callers.Caller shop = this.callers.all().get(0);
-		assertThat(shop.nodes()).hasSize(Callers.MOST).noneMatch((node) -> node.id().equals("first"));
+		assertThat(shop.nodes()).hasSize(Callers.MAX_CALLERS).noneMatch((node) -> node.id().equals("first"));
 		assertThat(shop).extracting(Callers.Caller::connections, Callers.Caller::requests)
-			.containsExactly(2 * Callers.MOST, 1L);
+			.containsExactly(2 * Callers.MAX_CALLERS, 1L);
 	}
 
 }

@@ -94,10 +94,11 @@ class RevokedCertificatesTests {
 
 	@Test
 	void whenFilesAreTooLargeTogetherThenTheStartEndsAndSaysWhatToDo() throws Exception {
-		Path half = Files.writeString(this.folder.resolve("half"), "#".repeat((int) SerialNumbers.MOST.toBytes() / 2));
+		Path half = Files.writeString(this.folder.resolve("half"),
+				"#".repeat((int) SerialNumbers.MAX_FILE_SIZE.toBytes() / 2));
 		Path rest = Files.writeString(this.folder.resolve("rest"), Files.readString(half));
 		assertThatNoException().isThrownBy(() -> read(half, rest));
-		Files.writeString(rest, "#".repeat((int) SerialNumbers.MOST.toBytes() / 2 + 1));
+		Files.writeString(rest, "#".repeat((int) SerialNumbers.MAX_FILE_SIZE.toBytes() / 2 + 1));
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> read(half, rest))
 			.satisfies((failure) -> {
 				assertThat(failure.analysis().getDescription()).contains("'rpcnet.certificates.revoked'", "8 MB");
@@ -108,9 +109,9 @@ class RevokedCertificatesTests {
 	@Test
 	void whenAFileGrowsTooLargeThenWhatItHadCountsOnAndOneWarningTells(CapturedOutput output) throws Exception {
 		RevokedCertificates revoked = read(write("5f0c\n"));
-		write("5f0d\n" + "#".repeat((int) SerialNumbers.MOST.toBytes()));
+		write("5f0d\n" + "#".repeat((int) SerialNumbers.MAX_FILE_SIZE.toBytes()));
 		assertThat(revoked.refresh()).isFalse();
-		Files.writeString(this.folder.resolve("revoked"), "#".repeat(2 * (int) SerialNumbers.MOST.toBytes()));
+		Files.writeString(this.folder.resolve("revoked"), "#".repeat(2 * (int) SerialNumbers.MAX_FILE_SIZE.toBytes()));
 		assertThat(revoked.refresh()).isFalse();
 		assertThat(output).containsOnlyOnce("larger than 8 MB");
 		write("5f0c\n# again\n");
@@ -127,7 +128,7 @@ class RevokedCertificatesTests {
 		Path file = write(many);
 		assertThat(CompletableFuture.supplyAsync(() -> read(file))).succeedsWithin(PARSE_TIME_LIMIT);
 		// A single line that only its last character makes invalid
-		write("ab".repeat((int) SerialNumbers.MOST.toBytes() / 2 - 1) + "!");
+		write("ab".repeat((int) SerialNumbers.MAX_FILE_SIZE.toBytes() / 2 - 1) + "!");
 		assertThat(CompletableFuture.supplyAsync(() -> read(file))).failsWithin(PARSE_TIME_LIMIT)
 			.withThrowableThat()
 			.havingCause()

@@ -21,13 +21,13 @@ import io.rpcnet.internal.thread.RpcThreads;
  */
 final class AuditQueue {
 
-	static final int MOST_WAITING = 1000;
+	static final int MAX_WAITING = 1000;
 
 	private static final Logger logger = LoggerFactory.getLogger(AuditTrail.LOGGER);
 
-	private final Duration patience;
+	private final Duration maxWait;
 
-	private final Semaphore places = new Semaphore(MOST_WAITING);
+	private final Semaphore places = new Semaphore(MAX_WAITING);
 
 	private final AtomicInteger dropped = new AtomicInteger();
 
@@ -38,10 +38,10 @@ final class AuditQueue {
 
 	/**
 	 * Create a queue.
-	 * @param patience how long to wait at most for queued events
+	 * @param maxWait how long to wait at most for queued events
 	 */
-	AuditQueue(Duration patience, RpcThreads threads) {
-		this.patience = patience;
+	AuditQueue(Duration maxWait, RpcThreads threads) {
+		this.maxWait = maxWait;
 		this.thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
 				threads.named("rpcnet-audit"), new ThreadPoolExecutor.DiscardPolicy());
 		this.thread.allowCoreThreadTimeOut(true);
@@ -80,18 +80,18 @@ final class AuditQueue {
 	 * Wait until all queued events are stored, but not longer than the configured time.
 	 */
 	void flush() {
-		if (this.places.availablePermits() == MOST_WAITING) {
+		if (this.places.availablePermits() == MAX_WAITING) {
 			return;
 		}
 		try {
 			this.thread.submit(() -> {
-			}).get(this.patience.toNanos(), TimeUnit.NANOSECONDS);
+			}).get(this.maxWait.toNanos(), TimeUnit.NANOSECONDS);
 			this.stuck = false;
 		}
 		catch (TimeoutException | ExecutionException ex) {
 			this.stuck = true;
 			logger.warn("{} audit events were not written within {} ms, because the application stores them too slowly",
-					MOST_WAITING - this.places.availablePermits(), this.patience.toMillis());
+					MAX_WAITING - this.places.availablePermits(), this.maxWait.toMillis());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

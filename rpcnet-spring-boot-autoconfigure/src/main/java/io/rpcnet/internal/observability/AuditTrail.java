@@ -48,12 +48,12 @@ public final class AuditTrail extends AbstractLifecycle
 
 	static final String ACTION_REJECTED = "RPC_ACTION_REFUSED";
 
-	static final int MOST_CHARACTERS = 1000;
+	static final int MAX_CHARACTERS = 1000;
 
 	private static final int MAX_READERS = 100;
 
 	/** How long a stop waits at most for events that are not stored yet. */
-	private static final Duration PATIENCE = Duration.ofSeconds(5);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
 	private static final Logger logger = LoggerFactory.getLogger(LOGGER);
 
@@ -76,7 +76,7 @@ public final class AuditTrail extends AbstractLifecycle
 	 * @param events stores the events, or null to only log them
 	 */
 	public AuditTrail(@Nullable AuditEvents events, RpcThreads threads) {
-		this.queue = new AuditQueue(PATIENCE, threads);
+		this.queue = new AuditQueue(MAX_WAIT, threads);
 		this.events = events;
 		// The bean is lazy, so Spring does not start it
 		start();
@@ -220,11 +220,11 @@ public final class AuditTrail extends AbstractLifecycle
 
 	// Some repositories cannot store long texts
 	private static String bounded(String text) {
-		if (text.length() <= MOST_CHARACTERS) {
+		if (text.length() <= MAX_CHARACTERS) {
 			return text;
 		}
-		boolean inPair = Character.isHighSurrogate(text.charAt(MOST_CHARACTERS - 1));
-		return text.substring(0, inPair ? MOST_CHARACTERS - 1 : MOST_CHARACTERS) + "…";
+		boolean inPair = Character.isHighSurrogate(text.charAt(MAX_CHARACTERS - 1));
+		return text.substring(0, inPair ? MAX_CHARACTERS - 1 : MAX_CHARACTERS) + "…";
 	}
 
 	@Override

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class RejectionRateLimiter {
 
-	static final int MOST_A_SECOND = 10;
+	static final int MAX_PER_SECOND = 10;
 
 	private final AtomicLong second = new AtomicLong();
 
@@ -45,7 +45,7 @@ final class RejectionRateLimiter {
 		if (now != before && this.second.compareAndSet(before, now)) {
 			this.recorded.set(0);
 		}
-		return this.recorded.incrementAndGet() <= MOST_A_SECOND;
+		return this.recorded.incrementAndGet() <= MAX_PER_SECOND;
 	}
 
 	/**

@@ -84,7 +84,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 		return ask(List.copyOf(nodes.values()), view, caller)
 			.flatMap((response) -> complete(Objects.requireNonNull(nodes.get(response.node().id())), response, view,
 					caller), Integer.MAX_VALUE)
-			.take(Duration.ofNanos(Math.max(deadline - System.nanoTime(), RemoteNodeClient.PATIENCE.toNanos())),
+			.take(Duration.ofNanos(Math.max(deadline - System.nanoTime(), RemoteNodeClient.MAX_WAIT.toNanos())),
 					RpcScheduler.TIMERS.get())
 			.concatWith(Flux.fromIterable(nodes.values())
 				.map((node) -> new NodeResponse(Member.of(node), null, RpcStatus.DEADLINE_EXCEEDED,
@@ -117,7 +117,7 @@ public record AllNodes(Supplier<NodeReport> report, Supplier<RemoteNodeClient> o
 		if (!AttachedMembers.isAttached(node)
 				&& (response.status() == RpcStatus.DEADLINE_EXCEEDED || response.status() == RpcStatus.UNAVAILABLE)) {
 			return this.gossip.request(node, view, caller)
-				.take(RemoteNodeClient.PATIENCE.minusMillis(300), RpcScheduler.TIMERS.get())
+				.take(RemoteNodeClient.MAX_WAIT.minusMillis(300), RpcScheduler.TIMERS.get())
 				.map((gossiped) -> new NodeResponse(response.node(), gossiped.view(), response.status(),
 						response.failure()))
 				.defaultIfEmpty(response)

@@ -42,7 +42,7 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 public final class RemoteNodeClient {
 
-	static final Duration PATIENCE = Duration.ofSeconds(1);
+	static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
 	private static final Duration CALL = Duration.ofSeconds(10);
 
@@ -89,11 +89,11 @@ public final class RemoteNodeClient {
 	 * @return the response as JSON, or an {@link RpcException}
 	 */
 	public Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller) {
-		return ask(node, route, argument, caller, PATIENCE);
+		return ask(node, route, argument, caller, MAX_WAIT);
 	}
 
-	Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller, Duration patience) {
-		return ask(node, request(node, route, argument, caller, patience), patience, (connection) -> {
+	Mono<byte[]> ask(Node node, String route, byte[] argument, @Nullable Caller caller, Duration maxWait) {
+		return ask(node, request(node, route, argument, caller, maxWait), maxWait, (connection) -> {
 		});
 	}
 
@@ -102,10 +102,10 @@ public final class RemoteNodeClient {
 	 * @param check receives the connection, and throws to prevent the request
 	 */
 	Mono<byte[]> ask(Node node, String route, byte[] argument, Caller caller, Consumer<RSocket> check) {
-		return ask(node, request(node, route, argument, caller, PATIENCE), PATIENCE, check);
+		return ask(node, request(node, route, argument, caller, MAX_WAIT), MAX_WAIT, check);
 	}
 
-	private Mono<byte[]> ask(Node node, InternalRequest request, Duration patience, Consumer<RSocket> check) {
+	private Mono<byte[]> ask(Node node, InternalRequest request, Duration maxWait, Consumer<RSocket> check) {
 		String address = node.rpcAddress();
 		if (address == null) {
 			return Mono.error(
@@ -114,7 +114,7 @@ public final class RemoteNodeClient {
 		Mono<byte[]> response = send(node.id(), node.label(), address, checked(check, request::send)).singleOrEmpty();
 		// The connection may be one that the node has just closed
 		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
-			.timeout(patience, RpcScheduler.TIMERS.get())
+			.timeout(maxWait, RpcScheduler.TIMERS.get())
 			.onErrorMap(TimeoutException.class,
 					(ex) -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
 							"Node '%s' did not respond within one second.".formatted(node.label())))
@@ -171,7 +171,7 @@ public final class RemoteNodeClient {
 	}
 
 	private static InternalRequest request(Node node, String route, byte[] argument, @Nullable Caller caller,
-			Duration patience) {
+			Duration maxWait) {
 		String names = (caller != null) ? caller.certificateNames() : null;
 		// Without a token, the identity of the connection would apply
 		BearerToken token = (caller != null) ? Objects.requireNonNullElse(caller.token(), BearerToken.NOBODY) : null;
@@ -183,7 +183,7 @@ public final class RemoteNodeClient {
 			entries = (voucher != null) ? Map.of(Voucher.MIME_TYPE, voucher) : Map.of();
 		}
 		return new InternalRequest(new RouteMetadata(route, 0, PayloadCodecs.JSON), argument,
-				CallMetadata.newRequestId(), patience, entries, token);
+				CallMetadata.newRequestId(), maxWait, entries, token);
 	}
 
 	/**

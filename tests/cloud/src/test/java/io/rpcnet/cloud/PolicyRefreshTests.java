@@ -351,7 +351,7 @@ class PolicyRefreshTests {
 
 	@Test
 	@Tag("slow")
-	void tableOfPropertiesIsTrue(CapturedOutput output) throws IOException {
+	void guideListsTheRefreshableProperties(CapturedOutput output) throws IOException {
 		List<MatchResult> rows = Pattern.compile("(?m)^\\|`(rpcnet\\.(?!security)[\\w.-]+)` .*")
 			.matcher(Files.readString(DOCS.resolve("asciidoc/configuration-properties.adoc")))
 			.results()

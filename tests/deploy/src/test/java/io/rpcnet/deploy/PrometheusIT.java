@@ -147,7 +147,7 @@ class PrometheusIT {
 
 	private static Process prometheus() throws IOException {
 		Files.copy(CONFIGURATION.resolve("rules.yml"), directory.resolve("rules.yml"));
-		// As they are, but for the patience
+		// Unchanged, except for shorter delays
 		Files.writeString(directory.resolve("alerts.yml"),
 				Files.readString(CONFIGURATION.resolve("alerts.yml"))
 					.replaceAll("(?m)^( *)for: \\w+$", "$1for: 1s")

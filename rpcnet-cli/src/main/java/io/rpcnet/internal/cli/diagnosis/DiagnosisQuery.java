@@ -24,10 +24,10 @@ import io.rpcnet.internal.cli.session.Target;
 public record DiagnosisQuery(Target target) {
 
 	/** Direct connections must not delay the command beyond this time. */
-	private static final Duration PATIENCE = Duration.ofMillis(2500);
+	private static final Duration MAX_WAIT = Duration.ofMillis(2500);
 
 	/** Unless the first query has taken too long already. */
-	private static final Duration MIN_PATIENCE = Duration.ofMillis(700);
+	private static final Duration MIN_MAX_WAIT = Duration.ofMillis(700);
 
 	private static final int MAX_DIRECT = 32;
 
@@ -36,7 +36,7 @@ public record DiagnosisQuery(Target target) {
 	 * than that node.
 	 */
 	public Diagnosis run(NodeClient node) {
-		long deadline = System.nanoTime() + PATIENCE.toNanos();
+		long deadline = System.nanoTime() + MAX_WAIT.toNanos();
 		return complete(node.optionalViews("summary"), deadline);
 	}
 
@@ -50,7 +50,7 @@ public record DiagnosisQuery(Target target) {
 			.concat(diagnosis.withoutDetails().stream(), entries.stream().filter(ClusterChecks::deniesAccess))
 			.toList();
 		boolean attached = incomplete.stream().anyMatch((entry) -> NodeIds.isAttached(NodeIds.of(entry)));
-		long patience = Math.max(deadline - System.nanoTime(), MIN_PATIENCE.toNanos());
+		long maxWait = Math.max(deadline - System.nanoTime(), MIN_MAX_WAIT.toNanos());
 		List<CompletableFuture<List<Json>>> direct = Stream
 			.concat(entries.stream().filter((entry) -> attached && entry.at("view").number("attached") > 0),
 					incomplete.stream())
@@ -58,7 +58,7 @@ public record DiagnosisQuery(Target target) {
 			.limit(MAX_DIRECT)
 			.map((entry) -> CompletableFuture.supplyAsync(() -> queryDirectly(entry), DiagnosisQuery::startDaemon)
 				.exceptionally((unreachable) -> List.of())
-				.completeOnTimeout(List.of(), patience, TimeUnit.NANOSECONDS))
+				.completeOnTimeout(List.of(), maxWait, TimeUnit.NANOSECONDS))
 			.toList();
 		Map<String, Json> all = new LinkedHashMap<>();
 		Stream.concat(entries.stream(), direct.stream().flatMap((query) -> query.join().stream()))

@@ -35,7 +35,7 @@ public final class DirectorIdentities {
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.DirectorIdentities");
 
 	/** How long to wait for an announcement, which a director sends in reply to SETUP. */
-	private static final Duration PATIENCE = Duration.ofSeconds(1);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(1);
 
 	private static final Duration TIME = Duration.ofSeconds(5);
 
@@ -59,7 +59,7 @@ public final class DirectorIdentities {
 	public Flux<Confirmation> of(RSocket connection) {
 		Flux<Confirmation> announced = NoticeReader.of(connection).directors();
 		// A director that has just started may be too slow for the first request
-		Mono<Confirmation> estimated = Mono.delay(PATIENCE, RpcScheduler.TIMERS.get())
+		Mono<Confirmation> estimated = Mono.delay(MAX_WAIT, RpcScheduler.TIMERS.get())
 			.flatMap((waited) -> ask(connection))
 			.repeatWhenEmpty((failures) -> failures.take(MAX_RETRIES));
 		return announced.mergeWith(estimated.takeUntilOther(announced))

@@ -35,7 +35,7 @@ public final class DirectorNodes extends PollingMembership {
 
 	private final @Nullable String region;
 
-	private final @Nullable Duration patience;
+	private final @Nullable Duration maxWait;
 
 	private final DirectorIdentities identities = new DirectorIdentities();
 
@@ -55,12 +55,12 @@ public final class DirectorNodes extends PollingMembership {
 	 * Start to look up the directors of another region.
 	 * @param directors their names or IP addresses, and ports
 	 * @param region the name of the region
-	 * @param patience how long they may be unresponsive before calls to them fail
+	 * @param maxWait how long they may be unresponsive before calls to them fail
 	 */
-	public DirectorNodes(List<HostAndPort> directors, @Nullable String region, @Nullable Duration patience) {
+	public DirectorNodes(List<HostAndPort> directors, @Nullable String region, @Nullable Duration maxWait) {
 		this.directors = List.copyOf(directors);
 		this.region = region;
-		this.patience = patience;
+		this.maxWait = maxWait;
 		begin(INTERVAL, Duration.ZERO);
 	}
 
@@ -114,8 +114,8 @@ public final class DirectorNodes extends PollingMembership {
 	 * Return how long the directors may be unresponsive before calls to them fail, or
 	 * null for as long as their connection allows.
 	 */
-	public @Nullable Duration patience() {
-		return this.patience;
+	public @Nullable Duration maxWait() {
+		return this.maxWait;
 	}
 
 	public DirectorIdentities identities() {

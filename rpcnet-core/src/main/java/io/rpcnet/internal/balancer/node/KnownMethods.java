@@ -32,7 +32,7 @@ public final class KnownMethods {
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.KnownMethods");
 
 	/** How long calls wait for a node to list its methods. */
-	public static final Duration PATIENCE = Duration.ofSeconds(5);
+	public static final Duration MAX_WAIT = Duration.ofSeconds(5);
 
 	/** A node that rejects more methods is asked for those that it has. */
 	private static final int MANY = 16;
@@ -98,7 +98,7 @@ public final class KnownMethods {
 					.scheduler(RpcScheduler.TIMERS.get())
 					.filter(KnownMethods::isBusy))
 				.subscribe(this::learn, this::giveUp);
-			RpcScheduler.TIMERS.get().schedule(this::settle, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
+			RpcScheduler.TIMERS.get().schedule(this::settle, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
 		}
 		return Mono.fromFuture(this.settled, true);
 	}

@@ -27,9 +27,9 @@ public final class MethodLatency {
 	private static final int AVERAGED = 100;
 
 	/** So many times what was expected, a single call counts at most. */
-	private static final int MOST = 10;
+	private static final int MAX_RATIO = 10;
 
-	private static final double MOST_SURPRISE = Math.log(MOST);
+	private static final double MAX_SURPRISE = Math.log(MAX_RATIO);
 
 	private final boolean responding;
 
@@ -84,7 +84,7 @@ public final class MethodLatency {
 		// What is due to the node does not change what is usual, or nodes that get few
 		// calls would be compared with the past
 		this.usual += surprise * Math.max(1.0 / this.responses, load.share(now));
-		this.mean += (Math.min(nanos, (this.responses > 1) ? MOST * (this.mean + NOISE_NANOS) : nanos) - this.mean)
+		this.mean += (Math.min(nanos, (this.responses > 1) ? MAX_RATIO * (this.mean + NOISE_NANOS) : nanos) - this.mean)
 				/ this.responses;
 		load.responded((this.responses > 1) ? surprise : 0, now);
 	}
@@ -99,7 +99,7 @@ public final class MethodLatency {
 
 	private double surprise(NodeLoad load, long nanos) {
 		double surprise = Math.log(nanos + NOISE_NANOS) - this.usual - load.slowness();
-		return (this.responses > 1) ? Math.max(-MOST_SURPRISE, Math.min(MOST_SURPRISE, surprise)) : surprise;
+		return (this.responses > 1) ? Math.max(-MAX_SURPRISE, Math.min(MAX_SURPRISE, surprise)) : surprise;
 	}
 
 }

@@ -16,7 +16,7 @@ public final class NodeLoad {
 	 * The most that one response counts beside those before it. A single one must not
 	 * decide, even if the last one was long ago.
 	 */
-	private static final double MOST_SHARE = 0.1;
+	private static final double MAX_SHARE = 0.1;
 
 	/** The least that it counts, however many come in a second. */
 	private static final double LEAST_SHARE = 0.01;
@@ -27,7 +27,7 @@ public final class NodeLoad {
 	/**
 	 * A node that fails all calls has this share of failures, so that it stays below 1.
 	 */
-	private static final double MOST_FAILURES = 0.99;
+	private static final double MAX_FAILURES = 0.99;
 
 	/** From this slowness on, fast responses are a sign that the node has recovered. */
 	private static final double NOTICEABLE = 0.5;
@@ -130,7 +130,7 @@ public final class NodeLoad {
 	 * @param now the time in nanoseconds
 	 */
 	double share(long now) {
-		return Math.max(LEAST_SHARE, Math.min(MOST_SHARE, (now - this.heardAt) / DECISIVE_NANOS));
+		return Math.max(LEAST_SHARE, Math.min(MAX_SHARE, (now - this.heardAt) / DECISIVE_NANOS));
 	}
 
 	/**
@@ -152,14 +152,14 @@ public final class NodeLoad {
 	 */
 	void failed(long now) {
 		this.faultAt = now;
-		learn(0, MOST_FAILURES, now);
+		learn(0, MAX_FAILURES, now);
 	}
 
 	private void learn(double surprise, double failed, long now) {
 		double share = share(now);
 		double known = remaining(now - this.heardAt, FORGOTTEN_NANOS);
 		this.slowness = known * this.slowness + share * surprise;
-		this.failures = known * this.failures + MOST_SHARE * (failed - known * this.failures);
+		this.failures = known * this.failures + MAX_SHARE * (failed - known * this.failures);
 		this.heardAt = now;
 	}
 

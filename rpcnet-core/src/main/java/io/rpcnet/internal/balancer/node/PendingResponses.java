@@ -31,7 +31,7 @@ final class PendingResponses {
 
 	private final String node;
 
-	private final @Nullable Duration patience;
+	private final @Nullable Duration maxWait;
 
 	private final Runnable doubted;
 
@@ -53,15 +53,15 @@ final class PendingResponses {
 	/**
 	 * Create an empty set.
 	 * @param node the name of the node, for the log
-	 * @param patience how long the node may be unresponsive before the connection is
+	 * @param maxWait how long the node may be unresponsive before the connection is
 	 * closed, or null for as long as the connection allows
 	 * @param doubted is run when the node might be about to become unresponsive
 	 * @param changed is run when the node has become unresponsive, or responds again
 	 */
-	PendingResponses(RSocket socket, String node, @Nullable Duration patience, Runnable doubted, Runnable changed) {
+	PendingResponses(RSocket socket, String node, @Nullable Duration maxWait, Runnable doubted, Runnable changed) {
 		this.socket = socket;
 		this.node = node;
-		this.patience = patience;
+		this.maxWait = maxWait;
 		this.doubted = doubted;
 		this.changed = changed;
 	}
@@ -113,8 +113,8 @@ final class PendingResponses {
 			this.changed.run();
 		}
 		this.waiting.removeIf((response) -> !response.isWaiting());
-		if (unresponsive && this.patience != null
-				&& System.nanoTime() - this.unresponsiveSince >= this.patience.toNanos()) {
+		if (unresponsive && this.maxWait != null
+				&& System.nanoTime() - this.unresponsiveSince >= this.maxWait.toNanos()) {
 			this.socket.dispose();
 			return false;
 		}

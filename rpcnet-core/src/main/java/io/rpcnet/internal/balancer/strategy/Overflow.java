@@ -26,7 +26,7 @@ final class Overflow {
 	private static final double MOVED_NANOS = 10e9;
 
 	/** After a pause, a single comparison must not move many calls. */
-	private static final double MOST_MOVED = 0.05;
+	private static final double MAX_MOVED = 0.05;
 
 	/**
 	 * The few calls that measure a slow zone must come before its faults are forgiven.
@@ -44,7 +44,7 @@ final class Overflow {
 	 * @param now the time in nanoseconds
 	 */
 	void compare(NodeLoad near, NodeLoad far, long now) {
-		double moved = Math.min(MOST_MOVED, Math.max(0, now - this.comparedAt) / MOVED_NANOS);
+		double moved = Math.min(MAX_MOVED, Math.max(0, now - this.comparedAt) / MOVED_NANOS);
 		double lead = effort(near) - effort(far);
 		boolean faster = lead > MUCH_FASTER && lead * near.blame(now, FORGIVEN_NANOS) > MUCH_FASTER;
 		this.share = Math.max(MEASURED, Math.min(1 - MEASURED, this.share + (faster ? moved : -moved)));

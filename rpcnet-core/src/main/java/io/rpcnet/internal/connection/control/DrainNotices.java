@@ -27,7 +27,7 @@ public final class DrainNotices {
 	 * How long a drain waits for an unresponsive client, unless this node is attached to
 	 * it.
 	 */
-	private static final Duration PATIENCE = Duration.ofSeconds(2);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
 	/** Marks a connection that was told of no drain yet. */
 	private static final Supplier<Duration> NONE = () -> Duration.ZERO;
@@ -127,7 +127,7 @@ public final class DrainNotices {
 				this.heard = System.nanoTime();
 			}
 			return this.echo.isDone()
-					|| (!this.client.director() && System.nanoTime() - this.heard >= PATIENCE.toNanos());
+					|| (!this.client.director() && System.nanoTime() - this.heard >= MAX_WAIT.toNanos());
 		}
 
 	}

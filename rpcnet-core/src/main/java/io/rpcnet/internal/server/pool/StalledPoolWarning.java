@@ -11,7 +11,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  */
 final class StalledPoolWarning {
 
-	private static final long PATIENCE_MILLIS = 500;
+	private static final long MAX_WAIT_MILLIS = 500;
 
 	private final WarningThrottle warnings = new WarningThrottle(HandlerPool.logger);
 
@@ -36,7 +36,7 @@ final class StalledPoolWarning {
 		if (!this.watching && this.queue.isStalled()) {
 			this.watching = true;
 			long ended = this.queue.endedWaits();
-			RpcScheduler.TIMERS.get().schedule(() -> checkAgain(ended), PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+			RpcScheduler.TIMERS.get().schedule(() -> checkAgain(ended), MAX_WAIT_MILLIS, TimeUnit.MILLISECONDS);
 		}
 	}
 

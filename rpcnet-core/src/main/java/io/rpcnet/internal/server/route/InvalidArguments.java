@@ -31,7 +31,7 @@ import io.rpcnet.internal.contract.ValidatedMethod;
  */
 public final class InvalidArguments {
 
-	private static final int MOST = 10;
+	private static final int MAX_VIOLATIONS = 10;
 
 	/** More bytes than the names and the punctuation of a violation take. */
 	private static final int JSON_OVERHEAD = 32;
@@ -80,11 +80,11 @@ public final class InvalidArguments {
 
 	private static String message(List<Violation> broken) {
 		String first = broken.stream()
-			.limit(MOST)
+			.limit(MAX_VIOLATIONS)
 			.map((violation) -> "'%s' %s".formatted(violation.field(), violation.message()))
 			.collect(Collectors.joining("; "));
 		return "Invalid arguments: %s%s.".formatted(first,
-				(broken.size() > MOST) ? "; and " + (broken.size() - MOST) + " more" : "");
+				(broken.size() > MAX_VIOLATIONS) ? "; and " + (broken.size() - MAX_VIOLATIONS) + " more" : "");
 	}
 
 	private static boolean isOf(MethodValidationResult result, ServiceMethod called) {

@@ -29,7 +29,7 @@ class MissingClientFailureAnalyzerTests {
 	}
 
 	@Test
-	void clientOfAnotherClassLoaderIsNoMissingImport(CapturedOutput output) {
+	void clientOfAnotherClassLoaderIsNotReportedAsAMissingImport(CapturedOutput output) {
 		fail(CallerWithCopy.class);
 		assertThat(output).contains("a different class loader", "META-INF/spring-devtools.properties")
 			.doesNotContain("@ImportRpcClients");

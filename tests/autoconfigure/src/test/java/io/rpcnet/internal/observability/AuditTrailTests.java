@@ -110,7 +110,7 @@ class AuditTrailTests {
 	void whenTheRepositoryHangsThenNobodyWaitsForIt(CapturedOutput output) {
 		CountDownLatch never = new CountDownLatch(1);
 		AuditQueue queue = new AuditQueue(Duration.ofMillis(10), RpcThreads.SHARED);
-		IntStream.rangeClosed(0, AuditQueue.MOST_WAITING).forEach((i) -> queue.add(() -> {
+		IntStream.rangeClosed(0, AuditQueue.MAX_WAITING).forEach((i) -> queue.add(() -> {
 			try {
 				never.await();
 			}

@@ -136,7 +136,7 @@ class SeparateHostsIT {
 
 	private static void prometheus() throws IOException {
 		Files.copy(DEPLOY.resolve("prometheus/rules.yml"), directory.resolve("rules.yml"));
-		// As they are, but for the patience
+		// Unchanged, except for shorter delays
 		Files.writeString(directory.resolve("alerts.yml"),
 				Files.readString(DEPLOY.resolve("prometheus/alerts.yml"))
 					.replaceAll("(?m)^( *)for: \\w+$", "$1for: 1s")

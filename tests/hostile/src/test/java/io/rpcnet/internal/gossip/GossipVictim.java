@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class GossipVictim implements AutoCloseable {
 
-	private static final Duration PATIENCE = Duration.ofSeconds(15);
+	private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
 	// Members are suspected for 3 × 2 ping intervals in a cluster of three; the rest is a
 	// margin
@@ -89,7 +89,7 @@ final class GossipVictim implements AutoCloseable {
 	 */
 	void awaitCompany() {
 		this.witnesses.forEach((witness) -> witness.awaitLabels(LABELS));
-		Awaitility.await().atMost(PATIENCE).until(() -> this.victim.company().labels().equals(List.of(LABELS)));
+		Awaitility.await().atMost(MAX_WAIT).until(() -> this.victim.company().labels().equals(List.of(LABELS)));
 	}
 
 	Victim process() {
@@ -136,14 +136,14 @@ final class GossipVictim implements AutoCloseable {
 	 * Wait for longer than a member can be suspected before it is removed.
 	 */
 	void awaitSuspicion() {
-		Awaitility.await().during(SUSPICION).atMost(SUSPICION.plus(PATIENCE)).until(() -> true);
+		Awaitility.await().during(SUSPICION).atMost(SUSPICION.plus(MAX_WAIT)).until(() -> true);
 	}
 
 	/**
 	 * Wait until the victim answers with all members.
 	 */
 	void awaitMembers() {
-		Awaitility.await().atMost(PATIENCE).until(() -> members().size() == LABELS.length);
+		Awaitility.await().atMost(MAX_WAIT).until(() -> members().size() == LABELS.length);
 	}
 
 	/**
@@ -151,7 +151,7 @@ final class GossipVictim implements AutoCloseable {
 	 * @return the members as its engine knows them, itself first
 	 */
 	List<Member> members() {
-		Message answer = this.spy.requestResponse(address(), question(stranger("elsewhere"))).block(PATIENCE);
+		Message answer = this.spy.requestResponse(address(), question(stranger("elsewhere"))).block(MAX_WAIT);
 		Collection<?> records = ReflectionTestUtils.invokeMethod(answer.<Object>data(), "getMembership");
 		return records.stream()
 			.map((known) -> (Member) ReflectionTestUtils.getField(known, "member"))
@@ -171,7 +171,7 @@ final class GossipVictim implements AutoCloseable {
 			.next()
 			.toFuture();
 		peer.send(GossipFrames.frame(question));
-		return answer.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join().data().toString();
+		return answer.orTimeout(MAX_WAIT.toSeconds(), TimeUnit.SECONDS).join().data().toString();
 	}
 
 	private static Message question(Member asker) {

@@ -51,7 +51,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class HostileDirectorTests {
 
-	private static final int MOST_SENT = 2000;
+	private static final int MAX_SENT = 2000;
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withTls();
@@ -115,7 +115,7 @@ class HostileDirectorTests {
 	private static void send(RawPeer peer, Attack attack) {
 		try {
 			peer.send(attack.first);
-			for (int i = 0; i < MOST_SENT; i++) {
+			for (int i = 0; i < MAX_SENT; i++) {
 				peer.send(attack.repeated);
 			}
 		}
