@@ -90,8 +90,8 @@ record ContractCheck(ExportedContracts exported) {
 		return changes.isEmpty() ? "" : FAILURE.formatted(String.join("\n* ", changes), ContractFile.NAME);
 	}
 
-	// A number that was read from the file may have another class than the same new
-	// number
+	// A number that was read from the file may have another class than
+	// the same new number
 	private static String text(Map<String, JsonNode> contracts) {
 		return ContractText.of(JsonNodeFactory.instance.objectNode().setAll(contracts));
 	}

@@ -37,8 +37,8 @@ final class ContractListener implements TestExecutionListener {
 		}
 	}
 
-	// A slice starts a part of it. The type itself has annotations of JUnit, which may be
-	// absent
+	// A slice starts a part of it. The type itself has annotations of JUnit,
+	// which may be absent
 	private static boolean startsApplication(Class<?> test) {
 		return MergedAnnotations.search(SearchStrategy.TYPE_HIERARCHY)
 			.withEnclosingClasses(TestContextAnnotationUtils::searchEnclosingClass)

@@ -34,8 +34,8 @@ record EnumComparison(Findings findings) {
 		List<String> removed = constants(before).stream()
 			.filter(Predicate.not(readFrom(now, before)::contains))
 			.toList();
-		// Adding a constant is a normal evolution, but adding one and removing one is a
-		// renaming
+		// Adding a constant is a normal evolution, but adding one and removing
+		// one is a renaming
 		if (!added.isEmpty() && !removed.isEmpty()) {
 			this.findings.add("%s can now be %s instead of %s".formatted(place, quote(added), quote(removed)),
 					"callers of %s read null or their default");

@@ -317,8 +317,8 @@ class GuideTests {
 				}
 				// The guide's own, made up for a caller that is not ours
 				maps.add(ConfigurationPropertyName.of("shop"));
-				// Of a library of Boot's that would guard the management port of other
-				// tests
+				// Of a library of Boot's that would guard the management
+				// port of other tests
 				maps.add(ConfigurationPropertyName.of("spring.security.oauth2"));
 				// Spring Cloud's, which starts threads in every application
 				maps.add(ConfigurationPropertyName.of("spring.cloud"));

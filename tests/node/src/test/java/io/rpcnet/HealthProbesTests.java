@@ -117,8 +117,8 @@ class HealthProbesTests {
 		}
 	}
 
-	// The routing entry of composite metadata: its well-known type, its length, and one
-	// tag
+	// The routing entry of composite metadata: its well-known type, its
+	// length, and one tag
 	private static byte[] route(String route) {
 		byte[] tag = route.getBytes(StandardCharsets.UTF_8);
 		byte[] entry = new byte[tag.length + 5];

@@ -106,8 +106,8 @@ public final class Balancing extends Tool {
 					broken(caller);
 				}
 			}
-			// Afterwards, because workers that leave for these rounds return in slow
-			// start
+			// Afterwards, because workers that leave for these rounds
+			// return in slow start
 			for (int round = 0; round < this.rounds; round++) {
 				weights(callers, BalancingPromise.WEIGHT, 1000);
 			}

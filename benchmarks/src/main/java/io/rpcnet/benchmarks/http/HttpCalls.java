@@ -121,8 +121,8 @@ public final class HttpCalls extends Tool {
 		warn("the compilers are still busy with " + gateway.path());
 	}
 
-	// Beside 64 busy threads, the compilers get so little CPU time that they seem to have
-	// finished
+	// Beside 64 busy threads, the compilers get so little CPU time that they
+	// seem to have finished
 	private static void awaitIdle(Jvm server, long end) throws Exception {
 		long before;
 		do {

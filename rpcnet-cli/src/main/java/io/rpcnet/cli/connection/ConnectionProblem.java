@@ -48,8 +48,8 @@ final class ConnectionProblem {
 			return unavailable("The connection to %s timed out.".formatted(address),
 					"Check that the machine is up and that no firewall blocks the port.");
 		}
-		// With TLS 1.3, a rejected client may see an alert, a reset or the end of the
-		// stream
+		// With TLS 1.3, a rejected client may see an alert, a reset or the
+		// end of the stream
 		CallFailedException rejection = (tls != null && find(reason, CertificateException.class) == null)
 				? tls.diagnose(address) : null;
 		if (rejection != null) {

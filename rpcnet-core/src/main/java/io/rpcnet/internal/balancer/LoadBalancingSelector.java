@@ -388,8 +388,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 		return node.readiness() == NodeReadiness.REFUSING && !Contract.isBuiltIn(contract());
 	}
 
-	// A new caller connects to all nodes at once, and one that is not ready may respond
-	// first
+	// A new caller connects to all nodes at once, and one that is not
+	// ready may respond first
 	private boolean expectsOthers(Map<String, String> tags, Set<String> rejecting) {
 		return isJoining() || this.candidates.tagged(ofNodes(tags))
 			.anyMatch((node) -> node.isConnecting() && !rejecting.contains(node.node().id()));

@@ -45,8 +45,8 @@ public final class WaitingCalls {
 		for (Waiting call : this.waiting.toArray(new Waiting[0])) {
 			NodeConnection picked = pick(call);
 			if (picked != null) {
-				// In a separate task: an exception of its caller must not affect the
-				// others
+				// In a separate task: an exception of its caller must
+				// not affect the others
 				picked.execute(() -> call.sink.success(picked));
 			}
 		}

@@ -65,8 +65,8 @@ final class DeadlineWatch {
 		}
 	}
 
-	// Automatic propagation would pass the context of this call on to the timers of all
-	// others
+	// Automatic propagation would pass the context of this call on to the
+	// timers of all others
 	@SuppressWarnings("try")
 	private void beginRounds() {
 		try (RpcContext.Scope hidden = Hooks.isAutomaticContextPropagationEnabled() ? ThreadLocals.only(Context.empty())

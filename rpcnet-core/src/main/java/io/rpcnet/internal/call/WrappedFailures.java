@@ -61,8 +61,8 @@ public final class WrappedFailures {
 		return current;
 	}
 
-	// Operators such as zipDelayError and firstWithValue combine the failures of several
-	// calls
+	// Operators such as zipDelayError and firstWithValue combine the
+	// failures of several calls
 	private static @Nullable Throwable commonFailure(Throwable failure) {
 		Throwable combined = (failure instanceof NoSuchElementException) ? failure.getCause() : failure;
 		if (combined == null || !Exceptions.isMultiple(combined)) {

@@ -125,8 +125,8 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 
 	private CorePublisher<Payload> sendTo(NodeConnection connection, long now) {
 		this.call.recordAttempt(this.attempt, connection, now);
-		// Encode before begin(), so that an encoding failure does not count against the
-		// node
+		// Encode before begin(), so that an encoding failure does not
+		// count against the node
 		Payload request = this.call.isChannel() ? null : ClientPayloads.request(this.call, this.attempt, now);
 		RSocket socket = connection.begin();
 		if (socket != null) {
@@ -159,8 +159,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	// Another region may have no worker. It can reject only a request with a response,
-	// and
-	// the call then goes to the next region
+	// and the call then goes to the next region
 	private static Mono<?> sendOneWay(NodeConnection connection, RSocket socket, Payload request) {
 		return (connection.region() != null) ? socket.requestResponse(request).doOnNext(Payload::release)
 				: socket.fireAndForget(request);

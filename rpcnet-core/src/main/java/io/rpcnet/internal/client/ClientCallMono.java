@@ -141,8 +141,8 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 		@Override
 		public void onSubscribe(Subscription subscription) {
 			this.upstream = subscription;
-			// abandon() writes and reads in the opposite order, so at least one thread
-			// cancels
+			// abandon() writes and reads in the opposite order, so at
+			// least one thread cancels
 			if (this.abandoned || isOver()) {
 				UserCodeErrors.cancel(subscription, this.call);
 			}

@@ -46,8 +46,8 @@ final class RetryClassifier {
 		if (WireErrors.isInterrupted(failure)) {
 			return RetryReason.LOST;
 		}
-		// Only a node's response counts: a call that found no node has already waited for
-		// one
+		// Only a node's response counts: a call that found no node has
+		// already waited for one
 		boolean responded = failure instanceof RSocketErrorException;
 		return (responded && ClientFailures.decode(call, failure).isRetryable()) ? RetryReason.REFUSED : null;
 	}

@@ -72,8 +72,8 @@ final class StreamResponses extends Flux<Payload> implements Subscription {
 		List<StreamSender> asked;
 		synchronized (this) {
 			this.demand = Operators.addCap(this.demand, n);
-			// An attempt without a subscription requests the total demand in
-			// onSubscribe()
+			// An attempt without a subscription requests the
+			// total demand in onSubscribe()
 			asked = this.open.stream().filter((sender) -> sender.upstream != null).toList();
 		}
 		asked.forEach((sender) -> sender.request(n));

@@ -192,8 +192,8 @@ final class NodeCodec implements MetadataCodec {
 		}
 
 		private static @Nullable String text(@Nullable String value) {
-			// An unpaired surrogate cannot be encoded again, so showing the node would
-			// fail
+			// An unpaired surrogate cannot be encoded again, so showing
+			// the node would fail
 			if (value != null
 					&& value.codePoints().anyMatch((point) -> Character.getType(point) == Character.SURROGATE)) {
 				throw new IllegalArgumentException("A string in the node description contains an unpaired surrogate");

@@ -295,8 +295,8 @@ final class SeedJoiner {
 					|| NetworkInterface.getByInetAddress(address) != null;
 		}
 		catch (SocketException ex) {
-			// A SYNC to this node does no harm, because the transport drops its own
-			// messages
+			// A SYNC to this node does no harm, because the transport
+			// drops its own messages
 			return false;
 		}
 	}

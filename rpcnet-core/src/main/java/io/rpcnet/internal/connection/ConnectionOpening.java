@@ -74,8 +74,8 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 		IdleTimeout.start(context.channel(), this.connection, this.limits.idleTimeout());
 		RpcPeer peer = peer(context.channel());
 		this.acceptor.apply(this.connection)
-			// rsocket-java's own timeout runs on a scheduler that the application can
-			// fill
+			// rsocket-java's own timeout runs on a scheduler that
+			// the application can fill
 			.timeout(this.limits.setupTimeout(), RpcScheduler.TIMERS.get())
 			.contextWrite((reactor) -> reactor.put(RpcPeer.class, peer).put(FrameConnection.class, this.connection))
 			.subscribe(null, this::rejected);

@@ -43,8 +43,8 @@ public final class KotlinDefaults {
 			.orElse(null);
 	}
 
-	// Where the method of an interface is, depending on the compiler's -jvm-default
-	// option
+	// Where the method of an interface is, depending on
+	// the compiler's -jvm-default option
 	private static Stream<Class<?>> defaultImplementations(Class<?> type) {
 		String name = type.getName() + "$DefaultImpls";
 		return ClassUtils.isPresent(name, type.getClassLoader())

@@ -122,8 +122,8 @@ public record NonBlockingMethods(Class<?> service, List<ContractMethod> methods)
 		return affected;
 	}
 
-	// Includes overridden methods, because other services may inherit their
-	// implementation
+	// Includes overridden methods, because other services
+	// may inherit their implementation
 	private List<ContractMethod> exportedOf(AnnotatedElement place) {
 		Set<Method> implemented = ((place instanceof Method method) ? Stream.of(method)
 				: Arrays.stream(((Class<?>) place).getMethods()))

@@ -161,8 +161,8 @@ final class SignatureReader {
 				omissible));
 	}
 
-	// A module of contracts is often compiled without -parameters, unlike a Boot
-	// application
+	// A module of contracts is often compiled without -parameters,
+	// unlike a Boot application
 	private @Nullable String name(int position) {
 		java.lang.reflect.Parameter parameter = this.method.getParameters()[position];
 		if (!parameter.isNamePresent()) {

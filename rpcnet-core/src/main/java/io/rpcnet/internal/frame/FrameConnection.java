@@ -224,8 +224,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 			this.broken = true;
 			this.channel.pipeline().addFirst(new IgnoredInput());
 			close(failure);
-			// Otherwise rsocket-java would hold partial payloads until the peer closes,
-			// too
+			// Otherwise rsocket-java would hold partial payloads until
+			// the peer closes, too
 			this.dispatcher.received().end(null);
 			this.dispatcher.closeInbound();
 		}

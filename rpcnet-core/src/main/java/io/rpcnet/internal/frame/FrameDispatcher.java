@@ -205,8 +205,8 @@ public final class FrameDispatcher {
 		return FrameHeaderCodec.nativeFrameType(frame) == FrameType.KEEPALIVE && KeepAliveFrameCodec.respondFlag(frame);
 	}
 
-	// An exception or error of any handler ends its stream on both sides, and nothing
-	// else
+	// An exception or error of any handler ends its stream on both
+	// sides, and nothing else
 	private void giveUp(int streamId, Throwable thrown) {
 		UserCodeErrors.log(this.connection, thrown);
 		if (streamId == 0) {

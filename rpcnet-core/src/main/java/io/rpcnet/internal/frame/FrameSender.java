@@ -262,8 +262,8 @@ public final class FrameSender {
 		int copied = Math.min(length, FrameLimits.COPY_LIMIT);
 		ByteBuf target = batch(LENGTH_BYTES + copied);
 		target.writeMedium(length);
-		// For a composite frame this copies each part; writeBytes would create NIO
-		// buffers
+		// For a composite frame this copies each part; writeBytes
+		// would create NIO buffers
 		toSend.readBytes(target, copied);
 		if (copied < length) {
 			writeBatch();

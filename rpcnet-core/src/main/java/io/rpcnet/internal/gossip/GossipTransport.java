@@ -164,8 +164,8 @@ public final class GossipTransport implements GossipNetwork {
 	}
 
 	private void accept(Message message) {
-		// A seed can be this node under another name, and this node must not respond
-		// itself
+		// A seed can be this node under another name, and this node
+		// must not respond itself
 		if (!isStopped() && !this.address.equals(message.sender())) {
 			this.messages.tryEmitNext(message);
 		}

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ValueReader extends ByteBufInputStream implements ObjectInput {
 
-	// A request contains gossips, a gossip a message, a message a record, and a record a
-	// member
+	// A request contains gossips, a gossip a message, a message a record, and
+	// a record a member
 	private static final int MAX_DEPTH = 6;
 
 	static final int MAX_TEXT = 1024;

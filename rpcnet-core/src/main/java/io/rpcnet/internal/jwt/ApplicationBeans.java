@@ -91,8 +91,8 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 				? this.beans.getBeanProvider(method.getDeclaringClass()).orderedStream().toList() : List.of());
 	}
 
-	// Follows Boot's conditions, which ignore beans that are only injected by name or
-	// qualifier
+	// Follows Boot's conditions, which ignore beans that are only injected
+	// by name or qualifier
 	private boolean isForGeneralUse(String name) {
 		BeanDefinition definition = definition(name);
 		return definition == null || (definition.isAutowireCandidate()

@@ -118,8 +118,8 @@ public final class LoopAllocator extends AbstractByteBufAllocator {
 			return null;
 		}
 
-		// A buffer is spent if it was released once too often, or if its capacity was
-		// changed
+		// A buffer is spent if it was released once too often, or if
+		// its capacity was changed
 		private boolean discardIfSpent(ByteBuf buffer) {
 			int references = buffer.refCnt();
 			if (references == 1 && buffer.capacity() != this.capacity) {

@@ -175,8 +175,8 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 
 	private static void removeInternals(ObjectNode schema) {
 		schema.remove(Keywords.CUSTOM);
-		// An object needs the markers of its properties, so each schema clears those it
-		// contains
+		// An object needs the markers of its properties, so each schema
+		// clears those it contains
 		for (String keyword : List.of("properties", "prefixItems")) {
 			schema.path(keyword).forEach((value) -> ((ObjectNode) value).remove(INTERNAL));
 		}

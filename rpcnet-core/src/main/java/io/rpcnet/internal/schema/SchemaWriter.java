@@ -205,8 +205,8 @@ record SchemaWriter(ObjectMapper mapper, ConstraintReader constraints, Definitio
 		String reference = this.definitions.refer(type, Arrays.asList(variant, omitted, view), (definition) -> {
 			orAnything(type, definition, () -> describe.accept(definition));
 			if (view != null || !omitted.isEmpty()) {
-				// A hash, because descriptions do not reveal packages or hidden
-				// properties
+				// A hash, because descriptions do not reveal
+				// packages or hidden properties
 				definition.put(Keywords.VARIANT, Integer.toHexString((view + " " + omitted).hashCode()));
 			}
 		});

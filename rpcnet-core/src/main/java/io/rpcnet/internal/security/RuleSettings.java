@@ -34,8 +34,8 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 	public static RuleSettings read(SecurityProperties properties, Environment environment,
 			Predicate<String> ofApplication) {
 		SecurityKeys.checkIdentities(environment);
-		// Binds the contracts after the check of the keys, which reports mistakes more
-		// clearly
+		// Binds the contracts after the check of the keys, which
+		// reports mistakes more clearly
 		return new RuleSettings(properties, SingletonSupplier
 			.of(() -> RelaxedNameSource.bind(environment, AccessRules.CONTRACTS, SecurityProperties.Contract.class)),
 				new SecurityKeys(WrittenProperties.below(SecurityKeys.PREFIX, environment), ofApplication));

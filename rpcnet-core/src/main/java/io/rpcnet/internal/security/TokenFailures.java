@@ -40,8 +40,8 @@ final class TokenFailures {
 
 	private static final WarningThrottle applicationWarnings = new WarningThrottle(logger);
 
-	// The only message of Spring Security that is about the properties and never has a
-	// token
+	// The only message of Spring Security that is about the properties and
+	// never has a token
 	private static final Pattern OTHER_ISSUER = Pattern.compile("The Issuer \"(.*)\" provided .* issuer \"(.*)\"");
 
 	/** The only sign by which Spring Security's reactive decoder reports missing keys. */
@@ -151,8 +151,8 @@ final class TokenFailures {
 		return text;
 	}
 
-	// Spring Security reports this as a failure of the server, and any caller can cause
-	// it
+	// Spring Security reports this as a failure of the server, and any
+	// caller can cause it
 	private static boolean doesNotFitItsKey(Throwable failure) {
 		return Causes.include(failure, JOSEException.class) && !Causes.include(failure, KeySourceException.class);
 	}

@@ -171,8 +171,8 @@ public final class TokenGate implements CallGate {
 
 		/** Return the caller whose certificate a director has verified. */
 		private Caller forwarded(String route, String names) {
-			// Any node may ask for a caller with its own names: the connection proves
-			// them
+			// Any node may ask for a caller with its own names:
+			// the connection proves them
 			if (Contract.isBuiltIn(route) && names.equals(certificateCaller().certificateNames())) {
 				return certificateCaller();
 			}

@@ -87,8 +87,8 @@ final class HandlerInvoker {
 		return reactiveResults(call, arguments);
 	}
 
-	// Also subscribe within the scope, because subscribing may run more of the handler's
-	// code
+	// Also subscribe within the scope, because subscribing may run more
+	// of the handler's code
 	@SuppressWarnings("try")
 	private static void invokeReactive(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
 		try (RpcContext.Scope scope = CallScope.enter(call, subscriber.currentContext(), CallScope.Owner.ANY)) {

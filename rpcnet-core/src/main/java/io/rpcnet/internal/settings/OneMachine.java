@@ -42,8 +42,8 @@ public final class OneMachine {
 			.of("rpcnet.dev.directory", "rpcnet.cluster.seeds", "rpcnet.cluster.seeds[0]", listener + ".address",
 					listener + ".advertised-address")
 			.noneMatch((key) -> StringUtils.hasText(environment.getProperty(key)));
-		// Containers may also share the certificates, and each has a separate loopback
-		// address
+		// Containers may also share the certificates, and each has
+		// a separate loopback address
 		return (local && !container.getAsBoolean()) ? InetAddress.getLoopbackAddress().getHostAddress() : null;
 	}
 

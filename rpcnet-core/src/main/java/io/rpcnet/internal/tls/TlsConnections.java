@@ -96,9 +96,9 @@ final class TlsConnections {
 	private void open(SslHandler handler, boolean checked, int before) {
 		this.open.add(handler);
 		channel(handler).closeFuture().addListener((closed) -> this.open.remove(handler));
-		// TLS does not check the certificate when a session is resumed, though it may
-		// have expired since the session began. And trust may have changed since the
-		// check
+		// TLS does not check the certificate when a session is resumed, though
+		// it may have expired since the session began. And trust may have
+		// changed since the check
 		if (!checked || this.checks.get() != before) {
 			check(handler, this.trust.get());
 		}
@@ -127,8 +127,8 @@ final class TlsConnections {
 			return true;
 		}
 		catch (CertificateException ex) {
-			// Makes the next handshake a full one, in which the peer may show a renewed
-			// certificate
+			// Makes the next handshake a full one, in which the peer may
+			// show a renewed certificate
 			handler.engine().getSession().invalidate();
 			Channel channel = channel(handler);
 			this.notifier.add(chain[0], channel.remoteAddress(), RejectionReasonFinder.of(ex));

@@ -44,9 +44,9 @@ public final class FrameAllocator extends AbstractByteBufAllocator {
 
 	@Override
 	public CompositeByteBuf compositeBuffer() {
-		// RSocket reassembles fragments in this buffer. With Netty's default it would
-		// copy all bytes at every 16th fragment: 64 MB in small fragments could be an
-		// attack
+		// RSocket reassembles fragments in this buffer. With Netty's default it
+		// would copy all bytes at every 16th fragment: 64 MB in small fragments
+		// could be an attack
 		return compositeHeapBuffer(Integer.MAX_VALUE);
 	}
 

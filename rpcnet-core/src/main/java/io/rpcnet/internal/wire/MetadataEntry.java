@@ -32,8 +32,8 @@ public final class MetadataEntry {
 	}
 
 	static ByteBuf writeMimeType(ByteBuf out, String mimeType) {
-		// A name from the network may have characters that are two in Java and one byte
-		// here
+		// A name from the network may have characters that are two in Java
+		// and one byte here
 		byte[] name = mimeType.getBytes(StandardCharsets.US_ASCII);
 		return out.writeByte(name.length - 1).writeBytes(name);
 	}

@@ -345,8 +345,8 @@ class MembershipSimulationTests {
 	@Tag("slow")
 	void overloadedClusterRemovesNoMemberAndRecovers(long seed) {
 		SimulatedCluster cluster = new SimulatedCluster(seed, MEMBERS, SimulatedCluster.TWO_SEEDS);
-		// The joiner needs over two seconds for the messages that it gets from all
-		// members
+		// The joiner needs over two seconds for the messages that it
+		// gets from all members
 		cluster.network().charge(Duration.ofMillis(1200 / MEMBERS));
 		cluster.join();
 		cluster.pass(Duration.ofMinutes(2));

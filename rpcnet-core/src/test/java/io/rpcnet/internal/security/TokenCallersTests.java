@@ -250,8 +250,8 @@ class TokenCallersTests {
 		List<RpcStatus> refusals = new ArrayList<>();
 		IntStream.range(0, 20).forEach((number) -> this.verifier.verify(token(number), null).subscribe((known) -> {
 		}, (ex) -> refusals.add(((RpcException) ex).status())));
-		// Pending tokens may take a quarter of the memory, which has room for eight of
-		// them
+		// Pending tokens may take a quarter of the memory, which has room
+		// for eight of them
 		assertThat(refusals).hasSize(12).containsOnly(RpcStatus.RESOURCE_EXHAUSTED);
 		this.threads.advanceTimeBy(this.answersAfter);
 		this.answersAfter = Duration.ZERO;

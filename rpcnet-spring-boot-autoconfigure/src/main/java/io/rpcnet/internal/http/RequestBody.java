@@ -116,8 +116,8 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 	Mono<Void> discard() {
 		return Mono.defer(() -> {
 			release();
-			// The timer starts first, because subscribing reads for as long as data
-			// arrives
+			// The timer starts first, because subscribing reads for as
+			// long as data arrives
 			return Mono.when(
 					this.end.asMono()
 						.timeout(HttpReply.LINGER, Mono.fromRunnable(this::dispose), RpcScheduler.TIMERS.get()),

@@ -188,8 +188,8 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 		return element.getAnnotations().length > 0 && AnnotatedElementUtils.isAnnotated(element, RpcClient.class);
 	}
 
-	// Spring omits such a processor from the generated code, which already has the
-	// clients
+	// Spring omits such a processor from the generated code, which
+	// already has the clients
 	@Override
 	public @Nullable BeanFactoryInitializationAotContribution processAheadOfTime(
 			ConfigurableListableBeanFactory beans) {

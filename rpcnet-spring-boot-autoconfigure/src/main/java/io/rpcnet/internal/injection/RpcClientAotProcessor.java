@@ -94,9 +94,9 @@ final class RpcClientAotProcessor implements BeanRegistrationAotProcessor {
 		}
 
 		private static void registerProxy(Class<?> type, RuntimeHints hints) {
-			// Spring AOP proxies an advised client once more. Depending on
-			// proxyTargetClass, that proxy also has the interface of
-			// java.lang.reflect.Proxy
+			// Spring AOP proxies an advised client once more.
+			// Depending on proxyTargetClass, that proxy also has
+			// the interface of java.lang.reflect.Proxy
 			hints.proxies()
 				.registerJdkProxy(type)
 				.registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(type))

@@ -46,8 +46,8 @@ public final class PropagatedTrace implements CallSpan {
 	@Override
 	public RpcContext.Scope makeCurrent() {
 		if (Hooks.isAutomaticContextPropagationEnabled()) {
-			// Context propagation takes the current trace to other threads as an
-			// observation
+			// Context propagation takes the current trace to other
+			// threads as an observation
 			return this.traces.isolate(() -> observation().openScope()::close);
 		}
 		return this.traces.open(this);

@@ -185,9 +185,9 @@ public final class TracePropagation {
 		}
 	}
 
-	// Context propagation has restored the trace on a thread that works for another one,
-	// and OpenTelemetry's bridge has merged their baggage, even into the span's own
-	// context
+	// Context propagation has restored the trace on a thread that works for
+	// another one, and OpenTelemetry's bridge has merged their baggage, even into
+	// the span's own context
 	private boolean isInsideOtherTrace(Span own) {
 		Observation.Scope scope = this.openTelemetry ? this.registry.getCurrentObservationScope() : null;
 		for (; scope != null; scope = scope.getPreviousObservationScope()) {
@@ -258,8 +258,8 @@ public final class TracePropagation {
 	}
 
 	private @Nullable Span span(@Nullable Observation parent) {
-		// Takes precedence, as in tracers: an application can make a span current by
-		// itself
+		// Takes precedence, as in tracers: an application can make a
+		// span current by itself
 		Span current = this.tracer.currentSpan();
 		return (current != null || parent == null) ? current : spanOf(parent);
 	}

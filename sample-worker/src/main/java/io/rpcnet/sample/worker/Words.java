@@ -15,16 +15,16 @@ final class Words {
 
 	static Map<String, Integer> count(byte[] utf8) {
 		Runs runs = new Runs(utf8);
-		// In the order of their hashes, the director finds the words with few cache
-		// misses
+		// In the order of their hashes, the director finds the words
+		// with few cache misses
 		Map<String, Integer> counts = new HashMap<>(2 * runs.size());
 		runs.forEach((run, times) -> {
 			if (isAscii(run)) {
 				counts.merge(run, times, Integer::sum);
 			}
 			else {
-				// U+FFFD, which replaces malformed bytes, is no letter and separates
-				// words
+				// U+FFFD, which replaces malformed bytes, is no
+				// letter and separates words
 				count(run, times, counts);
 			}
 		});

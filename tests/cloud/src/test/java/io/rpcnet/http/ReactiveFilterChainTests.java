@@ -96,8 +96,8 @@ class ReactiveFilterChainTests extends AbstractFilterChainTests {
 			return (token) -> Mono.fromSupplier(() -> decoder.decode(token));
 		}
 
-		// On this stack, Spring Security does not read the mappings of a
-		// WebFluxConfigurer
+		// On this stack, Spring Security does not read the
+		// mappings of a WebFluxConfigurer
 		@Bean
 		CorsConfigurationSource corsConfigurationSource() {
 			CorsConfiguration cors = new CorsConfiguration().applyPermitDefaultValues();

@@ -116,8 +116,7 @@ class ServletFilterChainTests extends AbstractFilterChainTests {
 		}
 
 		// In concurrent uploads, the JDK's client sends tiny DATA frames, for which
-		// Tomcat
-		// would close the connection
+		// Tomcat would close the connection
 		@Bean
 		TomcatConnectorCustomizer smallDataFrames() {
 			return (connector) -> Stream.of(connector.findUpgradeProtocols())

@@ -250,8 +250,8 @@ class PrometheusIT {
 	@ParameterizedTest
 	@MethodSource("alerts")
 	void alertCanBeAsked(String expression) {
-		// A query that cannot work fails; whether it fires is for
-		// alertsFireWhenTheyShould
+		// A query that cannot work fails; whether it
+		// fires is for alertsFireWhenTheyShould
 		assertThat(query(expression)).isNotNull();
 	}
 

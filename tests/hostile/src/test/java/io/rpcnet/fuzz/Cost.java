@@ -27,8 +27,8 @@ public final class Cost {
 	 */
 	public static void check(byte[] input, Runnable work) {
 		long most = FIXED + A_BYTE * input.length;
-		// Classes that the first try loads, and Jazzer adds its own code to, are not its
-		// fault
+		// Classes that the first try loads, and Jazzer adds its own code to,
+		// are not its fault
 		if (allocated(work) > most) {
 			long again = allocated(work);
 			if (again > most) {

@@ -132,8 +132,8 @@ enum Attack {
 			for (int i = 0; i < Math.min(times, 3); i++) {
 				try (RawPeer peer = victim.setUp()) {
 					peer.send(request("bytes", 1, true, text(100)));
-					// 64 MB after the rejection, the ignored frames, and those in socket
-					// buffers
+					// 64 MB after the rejection, the ignored frames, and
+					// those in socket buffers
 					assertThat(sendsUntilClosed(peer, part, 1500)).isTrue();
 				}
 			}

@@ -87,8 +87,7 @@ class RsyslogTests {
 	}
 
 	// Both have the same settings of the log, of which there is one in a process. The
-	// label
-	// in it is that of the first
+	// label in it is that of the first
 	private static ConfigurableApplicationContext application(Class<?> type, String... arguments) throws IOException {
 		return new SpringApplicationBuilder(type).web(WebApplicationType.NONE)
 			.properties("spring.config.location=" + copy(SETTINGS), "rpcnet.dev.enabled=true",

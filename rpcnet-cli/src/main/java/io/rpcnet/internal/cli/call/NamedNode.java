@@ -31,8 +31,8 @@ public record NamedNode(NodeClient node, Json member, @Nullable String identity)
 	static NamedNode connect(Target target, String name) {
 		Set<String> labels = new TreeSet<>();
 		try {
-			// A worker attaches to only some directors, and only some addresses may be
-			// reachable
+			// A worker attaches to only some directors, and only some
+			// addresses may be reachable
 			return target.first((address) -> Optional.ofNullable(find(target, address, name, labels)))
 				.orElseThrow(() -> new UsageException(
 						"there is no node '%s' (an attached worker is visible only on its director); available nodes: %s"

@@ -80,8 +80,8 @@ public final class JacksonMappers {
 
 	private static <M extends ObjectMapper, B extends MapperBuilder<M, B>> B configured(B builder,
 			List<JacksonModule> modules, SimpleModule payloads) {
-		// Later modules take precedence, and their modifiers see Jackson's own
-		// serializers
+		// Later modules take precedence, and their modifiers
+		// see Jackson's own serializers
 		return builder.addModule(payloads)
 			.addModules(modules)
 			.annotationIntrospector(new SealedTypeIntrospector())

@@ -179,8 +179,8 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			// A collection without a setter is filled, and keeps its comparator
 			boolean buffered = ComparatorMarks.isBuffered(parser, context)
 					&& !GetterOnlyCollections.fills(this.property);
-			// Jackson fails on keys that are not comparable, and on unknown enum
-			// constants
+			// Jackson fails on keys that are not comparable, and
+			// on unknown enum constants
 			if (!marked && !buffered && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class)
 					&& !key.isEnumType()) {
 				return this._delegatee.deserialize(parser, context);
@@ -206,8 +206,8 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			return entries.keySet();
 		}
 
-		// Preferred where it has the same order: EnumSet.copyOf rejects any other empty
-		// set
+		// Preferred where it has the same order: EnumSet.copyOf rejects
+		// any other empty set
 		@SuppressWarnings({ "unchecked", "rawtypes" })
 		private static Object ofEnums(Object read, Class type) {
 			return fill((read instanceof Map) ? new EnumMap(type) : EnumSet.noneOf(type), read);

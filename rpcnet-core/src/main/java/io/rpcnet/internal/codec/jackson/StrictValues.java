@@ -102,8 +102,8 @@ public final class StrictValues extends ValueDeserializerModifier {
 		strict.addDeserializer(OptionalInt.class, checked(new OptionalIntDeserializer(), Integer.class))
 			.addDeserializer(OptionalLong.class, checked(new OptionalLongDeserializer(), Long.class))
 			.addDeserializer(OptionalDouble.class, checked(new OptionalDoubleDeserializer(), Double.class));
-		// Modifiers run in reverse order, and the others must see Jackson's own
-		// deserializers
+		// Modifiers run in reverse order, and the others must
+		// see Jackson's own deserializers
 		return lenient.rebuild()
 			.removeAllModules()
 			.addModule(strict)

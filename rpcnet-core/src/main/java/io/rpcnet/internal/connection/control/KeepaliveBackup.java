@@ -40,8 +40,8 @@ public final class KeepaliveBackup {
 
 	public void check() {
 		this.missed = (this.responses > 0) ? 0 : this.missed + 1;
-		// The response to this class's own frame does not show that rsocket-java sends
-		// any
+		// The response to this class's own frame does not show
+		// that rsocket-java sends any
 		this.sent = this.responses <= (this.sent ? 1 : 0);
 		this.responses = 0;
 		if (this.missed > this.maxMissed) {

@@ -109,8 +109,8 @@ final class WorkerCatalogs {
 
 	private Mono<Void> awaitSources(@Nullable CallPath wanted) {
 		return Flux.fromIterable(update())
-			// A source that has failed before is waited for only if no other has
-			// responded
+			// A source that has failed before is waited for only if
+			// no other has responded
 			.filter((source) -> !(source.isRetry() && this.fresh))
 			.flatMap(CatalogSource::whenDone, Integer.MAX_VALUE)
 			.takeUntil((source) -> wanted != null && known(wanted) != null)

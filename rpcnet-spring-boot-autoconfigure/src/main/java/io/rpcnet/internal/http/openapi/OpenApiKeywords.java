@@ -51,8 +51,8 @@ final class OpenApiKeywords {
 	static void copy(JsonNode source, ObjectNode target) {
 		String type = Nullability.typeOf(source);
 		if (source.path("const").isString()) {
-			// Not all generators support const, and with a default, callers need not set
-			// it
+			// Not all generators support const, and with a default, callers
+			// need not set it
 			target.put("type", "string").set("default", source.get("const")).putArray("enum").add(source.get("const"));
 		}
 		else if (source.has(Keywords.QUOTED)) {

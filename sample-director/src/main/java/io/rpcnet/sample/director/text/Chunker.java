@@ -92,8 +92,8 @@ final class Chunker {
 	 */
 	private boolean isSafe(int index) {
 		if (isContinuation(index)) {
-			// A sequence has three continuation bytes at most: a fourth stands alone,
-			// malformed.
+			// A sequence has three continuation bytes at most: a
+			// fourth stands alone, malformed.
 			return index >= 3 && isContinuation(index - 1) && isContinuation(index - 2) && isContinuation(index - 3);
 		}
 		return !Character.isLetter(codePointAt(index));

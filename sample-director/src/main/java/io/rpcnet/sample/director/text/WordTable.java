@@ -87,8 +87,8 @@ final class WordTable implements AutoCloseable {
 		ByteArrayOutputStream[] parts = new ByteArrayOutputStream[FILES];
 		Arrays.setAll(parts, (index) -> new ByteArrayOutputStream());
 		for (Map.Entry<String, Count> entry : this.counts.entrySet()) {
-			// Multiplying spreads the hashes of short words, which all have zeros at the
-			// top.
+			// Multiplying spreads the hashes of short words, which all have
+			// zeros at the top.
 			int part = (entry.getKey().hashCode() * 0x9E3779B9) >>> 24;
 			write(entry.getKey(), entry.getValue().value, new DataOutputStream(parts[part]));
 			this.entriesInFile[part]++;

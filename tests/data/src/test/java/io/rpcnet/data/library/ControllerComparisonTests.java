@@ -197,8 +197,8 @@ class ControllerComparisonTests {
 				.atMost(Timeouts.SOON)
 				.untilAsserted(() -> assertThat(output).contains("the fields [supplier] of",
 						"summaries' include the fields [id, supplier, topics] of"));
-			// Open-in-view does not apply to /rpc, which would otherwise differ from
-			// RSocket
+			// Open-in-view does not apply to /rpc, which would
+			// otherwise differ from RSocket
 			assertThat(post(plain, RPC + "rename", "{'id':1,'title':'Lost'}").statusCode()).isEqualTo(204);
 			assertThat(plain.getBean(Books.class).findById(1L)).map(Book::getTitle).hasValue("Assam");
 		}

@@ -215,8 +215,8 @@ class SeparateHostsIT {
 		return answer.at("/data/result").valueStream().map((result) -> result.get("metric").toString()).toList();
 	}
 
-	// First, because alerts remember for minutes how long calls took while the network
-	// failed
+	// First, because alerts remember for minutes how long calls took
+	// while the network failed
 	@Test
 	@Order(1)
 	void workerThatStandsStillMostOfTheTimeIsNamed() throws Exception {

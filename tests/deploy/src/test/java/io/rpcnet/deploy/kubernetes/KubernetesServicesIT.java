@@ -139,8 +139,8 @@ class KubernetesServicesIT {
 		cluster.eventually().untilAsserted(() -> cluster.kubectl("exec deployment/rpcnet-director -- rpcnet check"));
 	}
 
-	// With TLS 1.3, the handshake of the client ends before the server has checked its
-	// certificate
+	// With TLS 1.3, the handshake of the client ends before the server
+	// has checked its certificate
 	private static Result gossipHandshake(String host, Path key) throws Exception {
 		return cluster.run("openssl s_client -tls1_2 -connect %s:7946 -cert %2$s/tls.crt -key %2$s/tls.key </dev/null"
 			.formatted(host, key));

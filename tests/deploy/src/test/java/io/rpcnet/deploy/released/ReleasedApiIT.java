@@ -84,8 +84,8 @@ class ReleasedApiIT {
 	}
 
 	private static List<JApiClass> incompatible(List<JApiClass> classes) {
-		// The comparison includes package-private constructors, and this filter removes
-		// them
+		// The comparison includes package-private constructors, and
+		// this filter removes them
 		List<JApiClass> visible = new ArrayList<>(classes);
 		new OutputFilter(options()).filter(visible);
 		return visible.stream().filter((type) -> !type.isBinaryCompatible() || !type.isSourceCompatible()).toList();

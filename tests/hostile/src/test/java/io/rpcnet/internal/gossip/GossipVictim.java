@@ -41,8 +41,8 @@ final class GossipVictim implements AutoCloseable {
 
 	private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
-	// Members are suspected for 3 × 2 ping intervals in a cluster of three; the rest is a
-	// margin
+	// Members are suspected for 3 × 2 ping intervals in a cluster of three; the
+	// rest is a margin
 	private static final Duration SUSPICION = Duration.ofSeconds(5);
 
 	private static final String[] LABELS = { Victim.LABEL, "witness-1", "witness-2" };

@@ -151,8 +151,8 @@ interface HttpResponseBehaviour extends HttpFixture {
 
 	@Test
 	default void callsAndRejectionsAreCountedAndLogged(CapturedOutput output) {
-		// A director does not tag a rejection with names that only the caller has
-		// supplied
+		// A director does not tag a rejection with names that only
+		// the caller has supplied
 		String rejectedService = (httpNode() == cluster().router()) ? "unknown" : "behaviour.Shop";
 		double succeeded = requests("behaviour.Shop", "OK");
 		double rejected = requests(rejectedService, "INVALID_ARGUMENT");

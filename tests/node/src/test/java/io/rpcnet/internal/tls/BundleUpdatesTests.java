@@ -189,8 +189,8 @@ class BundleUpdatesTests {
 		Path revoked = Files.writeString(this.files.resolve("revoked"), "# stolen\r\n");
 		start("rpcnet.certificates.revoked=" + revoked.toUri());
 		SslBundle stolen = this.authority.bundle("stolen");
-		// Only with TLS 1.2 does the client know at this point that its certificate is
-		// accepted
+		// Only with TLS 1.2 does the client know at this point that
+		// its certificate is accepted
 		try (SSLSocket open = connect(port("cluster"), stolen, "TLSv1.2")) {
 			X509Certificate certificate = (X509Certificate) open.getSession().getLocalCertificates()[0];
 			Files.writeString(revoked, "serial=" + certificate.getSerialNumber().toString(16).toUpperCase() + "\r\n");
