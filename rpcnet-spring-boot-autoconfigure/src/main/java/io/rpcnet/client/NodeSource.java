@@ -22,7 +22,6 @@ import io.rpcnet.internal.export.ServiceBeans;
 import io.rpcnet.internal.injection.HttpClientFeatures;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.OwnListener;
-import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.settings.ConfigurableNames;
 
@@ -52,8 +51,8 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 	// The routes cannot be used, because the services may be waiting for these clients
 	private Predicate<String> unstartedContracts() {
 		OwnListener listener = new OwnListener(this.beans);
-		Lazy<Set<String>> own = new Lazy<>(() -> ServiceBeans.contractNames(this.beans));
-		return (contract) -> listener.isYetToStart() && own.get().contains(contract);
+		Set<String> own = listener.isYetToStart() ? ServiceBeans.contractNames(this.beans) : Set.of();
+		return (contract) -> own.contains(contract) && listener.isYetToStart();
 	}
 
 	private NodeDirectory discover() {

@@ -42,11 +42,7 @@ public final class ServiceBeans {
 
 	/** Return the names of the service beans, without creating them. */
 	public static Set<String> names(ConfigurableListableBeanFactory beans) {
-		return names(beans, true);
-	}
-
-	private static Set<String> names(ConfigurableListableBeanFactory beans, boolean createFactories) {
-		Set<String> names = new LinkedHashSet<>(ServiceSearch.annotated(beans, createFactories));
+		Set<String> names = new LinkedHashSet<>(ServiceSearch.annotated(beans));
 		for (String name : beans.getBeanDefinitionNames()) {
 			if (FactoryMethodServices.isCreatedAsService(beans, name)) {
 				names.add(name);
@@ -59,7 +55,7 @@ public final class ServiceBeans {
 	 * Return the names under which the services may be exported, without creating a bean.
 	 */
 	public static Set<String> contractNames(ConfigurableListableBeanFactory beans) {
-		return names(beans, false).stream()
+		return names(beans).stream()
 			.flatMap((name) -> Stream.ofNullable(beans.getType(name, false)))
 			.map(ClassUtils::getUserClass)
 			.flatMap((type) -> Contract.typesExportedBy(type).stream())

@@ -35,7 +35,7 @@ public final class ServiceSearch {
 			return known;
 		}
 		ServiceSearch search = new ServiceSearch(beans);
-		search.found = !annotated(beans, true).isEmpty();
+		search.found = !annotated(beans).isEmpty();
 		beans.registerSingleton(NAME, search);
 		return search;
 	}
@@ -43,12 +43,11 @@ public final class ServiceSearch {
 	/**
 	 * Return the names of the beans with {@link RpcService}, without inspecting those of
 	 * libraries.
-	 * @param createFactories whether to create a {@code FactoryBean} to find its type
 	 */
-	static List<String> annotated(ConfigurableListableBeanFactory beans, boolean createFactories) {
+	static List<String> annotated(ConfigurableListableBeanFactory beans) {
 		List<String> names = new ArrayList<>();
 		beans.getBeanNamesIterator().forEachRemaining(names::add);
-		names.removeIf((name) -> !isService(name, beans, createFactories));
+		names.removeIf((name) -> !isService(name, beans));
 		return names;
 	}
 
@@ -59,16 +58,16 @@ public final class ServiceSearch {
 				.filter(this.checked::add)
 				.filter((name) -> !FactoryMethodServices.isOfLibrary(this.beans, name))
 				.toList();
-			this.found = (!first && added.stream().anyMatch((name) -> isService(name, this.beans, true)))
+			this.found = (!first && added.stream().anyMatch((name) -> isService(name, this.beans)))
 					|| added.stream().anyMatch((name) -> FactoryMethodServices.isCreatedAsService(this.beans, name));
 		}
 		return this.found;
 	}
 
-	private static boolean isService(String name, ConfigurableListableBeanFactory beans, boolean createFactories) {
+	private static boolean isService(String name, ConfigurableListableBeanFactory beans) {
 		boolean skipped = beans.containsBeanDefinition(name)
 				&& (beans.getBeanDefinition(name).isAbstract() || FactoryMethodServices.isAutoConfigured(beans, name));
-		return !skipped && beans.findAnnotationOnBean(name, RpcService.class, createFactories) != null;
+		return !skipped && beans.findAnnotationOnBean(name, RpcService.class) != null;
 	}
 
 }
