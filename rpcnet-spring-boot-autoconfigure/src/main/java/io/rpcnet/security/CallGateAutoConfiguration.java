@@ -90,7 +90,7 @@ public final class CallGateAutoConfiguration {
 	private static TokenDecoders decoders(ApplicationContext application, ApplicationBeans own) {
 		boolean reactive = application instanceof ReactiveWebApplicationContext;
 		boolean web = reactive || application instanceof WebApplicationContext;
-		return own.decoders(web ? own.httpTokens(reactive) : HttpTokens.NONE);
+		return own.decoders(web ? own.httpTokens(reactive) : HttpTokens.NONE, web);
 	}
 
 	@Bean

@@ -65,15 +65,19 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 		return new HttpTokens(reactive, hasOfBoot(decoder.getName(), OAUTH2), hasOfBoot(chain, OAUTH2));
 	}
 
-	/** Return the decoders from which RPC calls get theirs. */
-	public TokenDecoders decoders(HttpTokens http) {
-		return new TokenDecoders(findDecoder(http), () -> decoderCustomizers(http.reactive()), http);
+	/**
+	 * Return the decoders from which RPC calls get theirs.
+	 * @param web whether this is a web application, whose HTTP requests may use the
+	 * decoder of an ancestor context
+	 */
+	public TokenDecoders decoders(HttpTokens http, boolean web) {
+		return new TokenDecoders(findDecoder(http, web), () -> decoderCustomizers(http.reactive()), http);
 	}
 
-	private @Nullable Object findDecoder(HttpTokens http) {
+	private @Nullable Object findDecoder(HttpTokens http, boolean web) {
 		for (ResolvableType type : http.inOrder(ResolvableType.forClass(JwtDecoder.class),
 				ResolvableType.forClass(ReactiveJwtDecoder.class))) {
-			Object own = find(type);
+			Object own = (web && !http.decodesBySettings()) ? findNearest(type) : find(type);
 			// When the HTTP endpoints use Boot's decoder, a bean of the other type is not
 			// meant for them
 			if (own != null || http.decodesBySettings()) {
@@ -81,6 +85,12 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 			}
 		}
 		return null;
+	}
+
+	private @Nullable Object findNearest(ResolvableType type) {
+		Object own = find(type);
+		return (own == null && this.beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent)
+				? new ApplicationBeans(parent).findNearest(type) : own;
 	}
 
 	private DecoderCustomizers decoderCustomizers(boolean reactive) {
