@@ -26,12 +26,14 @@ import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.client.RpcFallback;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.forward.AttachedWorkers;
@@ -46,6 +48,7 @@ import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.tls.RpcCertificates;
+import io.rpcnet.token.RpcTokenProvider;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -225,6 +228,14 @@ class ChildContextTests {
 		assertThat(node.getBean(ApplicationReadiness.class).isReady()).isTrue();
 	}
 
+	@Test
+	@Tag("slow")
+	void clientsOfAChildReportTheTokenProviderAndFallbackOfItsParent(CapturedOutput output) {
+		child(this.nodes.start(ClientBeans.class), Caller.class);
+		assertThat(output).containsOnlyOnce("ignore the RpcTokenProvider beans [tokens]")
+			.containsOnlyOnce("ignore the RpcFallback beans [fallback]");
+	}
+
 	private void assertGetsCalls(ConfigurableApplicationContext node) {
 		assertThat(this.nodes.start(Caller.class, NodesExtension.seed(node)).getBean(Prices.class).price()).isOne();
 	}
@@ -277,6 +288,20 @@ class ChildContextTests {
 
 	@ImportRpcClients(types = Prices.class)
 	static class Caller extends Base {
+
+	}
+
+	static class ClientBeans {
+
+		@Bean
+		RpcTokenProvider tokens() {
+			return Mono::empty;
+		}
+
+		@Bean
+		RpcFallback<Prices> fallback() {
+			return (failure) -> () -> 0;
+		}
 
 	}
 
