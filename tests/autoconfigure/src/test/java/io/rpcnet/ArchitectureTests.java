@@ -123,6 +123,7 @@ class ArchitectureTests {
 			InjectionPointScanner: finds @RpcClient in bean definitions
 			MissingClientFailureAnalyzer: explains a missing client bean
 			ProtocolSwitch: replaces the beans of HTTP clients
+			RpcClientAotProcessor: registers hints for the HTTP clients that RPC can replace
 			RpcClientRegistrar: registers the clients of @ImportRpcClients
 			# The configuration of the application
 			ApplicationBeans: separates the application's security beans from those of Boot
