@@ -94,9 +94,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 	private static boolean isOpenInView(HandlerInterceptor interceptor) {
 		Object wrapped = (interceptor instanceof WebRequestHandlerInterceptorAdapter)
 				? new DirectFieldAccessor(interceptor).getPropertyValue("requestInterceptor") : null;
-		return wrapped != null && wrapped.getClass()
-			.getName()
-			.equals("org.springframework.orm.jpa.support.OpenEntityManagerInViewInterceptor");
+		return wrapped != null && wrapped.getClass().getSimpleName().equals("OpenEntityManagerInViewInterceptor");
 	}
 
 	@Override
