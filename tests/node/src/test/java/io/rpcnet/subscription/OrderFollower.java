@@ -7,6 +7,7 @@ import reactor.core.publisher.Flux;
 import reactor.util.retry.Retry;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 
 /**
  * The guide's recipe for a subscription that survives a deployment.
@@ -20,7 +21,8 @@ record OrderFollower(OrderEvents events) {
 		Retry retry = Retry.backoff(100, Duration.ofMillis(100))
 			.maxBackoff(Duration.ofSeconds(5))
 			.transientErrors(true) // each item resets the count and the backoff
-			.filter((failure) -> failure instanceof RpcException ex && ex.isRetryable());
+			.filter((failure) -> failure instanceof RpcException ex
+					&& (ex.isRetryable() || ex.status() == RpcStatus.UNAVAILABLE));
 		return Flux.defer(() -> {
 			AtomicLong cursor = new AtomicLong(start); // one for each subscriber
 			return Flux.defer(() -> this.events.after(cursor.get()))

@@ -14,6 +14,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -61,10 +63,13 @@ class OrderFollowerTests {
 		this.processes.forEach(Process::destroyForcibly);
 	}
 
-	@Test
-	void eachItemResetsTheRetryCount() {
+	// A director that has waited in vain for a worker reports "not retryable"
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void eachItemResetsTheRetryCount(boolean retryable) {
+		RpcStatus status = RpcStatus.UNAVAILABLE;
 		OrderFollower follower = new OrderFollower((position) -> Flux.just(new OrderEvent(position + 1, "tea"))
-			.concatWith(Mono.error(new RpcException(RpcStatus.UNAVAILABLE, "Replaced"))));
+			.concatWith(Mono.error(new RpcException(status, "Replaced", status.type(), retryable, null, null))));
 		StepVerifier.withVirtualTime(() -> follower.follow(0).map(OrderEvent::position).take(200))
 			.thenAwait(Duration.ofMinutes(1))
 			.expectNextSequence(positions(200))
