@@ -6,11 +6,13 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -19,7 +21,6 @@ import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
-import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -51,9 +52,16 @@ class RollingUpdateTests {
 
 	private final AtomicInteger sent = new AtomicInteger();
 
+	private volatile boolean loading = true;
+
 	// The first node creates the keys for all
 	@TempDir
 	private static Path folder;
+
+	@AfterEach
+	void stopLoad() {
+		this.loading = false;
+	}
 
 	@Test
 	void noCallFailsWhileOneWorkerHasItsMethodAndAllShareThemAfterwards() {
@@ -71,10 +79,12 @@ class RollingUpdateTests {
 		awaitAnswer(member);
 		awaitAnswer(outside);
 		noted.set(0);
-		Disposable load = Flux.interval(Duration.ofMillis(10))
+		CompletableFuture<Void> load = Flux.interval(Duration.ofMillis(10))
+			.takeWhile((n) -> this.loading)
 			.onBackpressureDrop()
 			.flatMap((n) -> call(member, n).and(call(outside, n)), Integer.MAX_VALUE)
-			.subscribe();
+			.then()
+			.toFuture();
 		for (int i = 0; i < WORKERS; i++) {
 			worker(NewWorker.class, director, "new-" + (i + 1));
 			older.get(i).close();
@@ -83,12 +93,14 @@ class RollingUpdateTests {
 		Awaitility.await()
 			.atMost(LOAD_TIMEOUT)
 			.until(() -> answered.values().stream().mapToInt(AtomicInteger::get).sum() > 4000);
-		load.dispose();
+		// A cancelled one-way call may arrive without being counted as sent
+		stopLoad();
+		assertThat(load).succeedsWithin(SOON);
 		assertThat(this.failures).isEmpty();
 		assertThat(answered).hasSize(WORKERS + 1);
 		assertThat(Collections.min(answered.values(), (one, other) -> one.get() - other.get()).get()).as(answered + "")
 			.isGreaterThan(4000 / (WORKERS + 1) * 2 / 3);
-		Awaitility.await().atMost(SOON).until(() -> noted.get() == this.sent.get());
+		Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(noted).hasValue(this.sent.get()));
 	}
 
 	private Mono<Void> call(NewOrders orders, long n) {
