@@ -51,7 +51,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 			return new NodeConnections(nodes,
 					(address, member, fixed, trusted) -> Mono
 						.error(new IllegalStateException("Not a member of a cluster")),
-					() -> this.beans.getBean(EventLoops.class), this.runtime.open(), (label) -> NodeMonitor.NONE,
+					() -> this.beans.getBean(EventLoops.class), this.runtime::countConnections, (label) -> NodeMonitor.NONE,
 					SelectionRules.unrestricted(this.runtime.balancing()));
 		}
 		// Created first, so that the event loops are closed after the connections
@@ -104,7 +104,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 		return new NodeConnections(nodes,
 				(address, member, fixed, trusted) -> connector.connect(address, member, fixed, trusted)
 					.doOnNext((socket) -> RpcConnectionFactory.reportUnsent(socket, dropped)),
-				() -> shared, this.runtime.open(),
+				() -> shared, this.runtime::countConnections,
 				this.beans.getBeanProvider(NodeMonitor.Source.class).getIfAvailable(() -> (label) -> NodeMonitor.NONE),
 				rules);
 	}

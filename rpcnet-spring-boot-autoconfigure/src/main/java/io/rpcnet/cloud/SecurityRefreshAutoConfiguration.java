@@ -45,7 +45,7 @@ public final class SecurityRefreshAutoConfiguration {
 		return new SecurityRefresh(properties, () -> {
 			SecurityProperties now = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, environment);
 			return RuleSettings.read(now, environment,
-					(key) -> ApplicationProperties.of(beans, SecurityProperties.class).contain(key));
+					ApplicationProperties.readBy(beans, SecurityProperties.class));
 		}, rules, OwnBeans.provider(TokenGate.class, beans), localIssuer);
 	}
 

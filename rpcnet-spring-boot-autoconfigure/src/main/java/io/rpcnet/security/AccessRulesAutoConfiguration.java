@@ -29,7 +29,7 @@ public final class AccessRulesAutoConfiguration {
 	AccessRules rpcAccessRules(SecurityProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
 		RuleSettings settings = RuleSettings.read(properties, environment,
-				(key) -> ApplicationProperties.of(beans, SecurityProperties.class).contain(key));
+				ApplicationProperties.readBy(beans, SecurityProperties.class));
 		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);
 		return new AccessRules(settings, (contract) -> PatternMatchUtils.simpleMatch(offered, contract)
 				&& new ApplicationBeans(beans).hasFilterChain());

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -76,7 +77,7 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 
 	private void checkControllerFeatures(List<ServiceBean> services, RouteTable routes, ServerProperties server,
 			ListableBeanFactory beans) {
-		boolean mapped = beans.getBeanNamesForType(RpcExceptionMapper.class, true, false).length > 0;
+		boolean mapped = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, RpcExceptionMapper.class, true, false).length > 0;
 		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
 		routes.contracts()
 			.forEach((contract) -> ControllerFeatures.checkFileSize(contract,
@@ -86,7 +87,8 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 
 	private void configureHandlers(RouteTable routes, HandlerProperties properties, boolean virtual) {
 		HandlerSettings settings = HandlerSettings.read(this.application.getEnvironment(), routes);
-		String database = OptionalBeans.findName(this.application.getBeanFactory(), InterruptPolicy.DATABASE_TYPES);
+		String database = (properties.interruptOnCancel() != null) ? null
+: OptionalBeans.findName(this.application.getBeanFactory(), InterruptPolicy.DATABASE_TYPES);
 		InterruptPolicy interrupts = InterruptPolicy.read(properties, settings, database, routes, virtual);
 		routes.apply(interrupts, settings, properties.earlyRejection());
 	}

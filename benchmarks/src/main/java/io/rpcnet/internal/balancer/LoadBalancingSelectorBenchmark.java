@@ -60,7 +60,7 @@ public class LoadBalancingSelectorBenchmark {
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
 	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null),
-			(address, member, fixed, trusted) -> Mono.just(socket()), () -> this.loops, new AtomicInteger(),
+			(address, member, fixed, trusted) -> Mono.just(socket()), () -> this.loops, new AtomicInteger()::addAndGet,
 			(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final LoadBalancingSelector selector = new LoadBalancingSelector(new NodeContract("benchmarks.Nothing", 1),

@@ -60,7 +60,7 @@ public class ProxyCallBenchmark {
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
 	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null),
-			(address, member, fixed, trusted) -> Mono.just(new Mirror()), () -> this.loops, new AtomicInteger(),
+			(address, member, fixed, trusted) -> Mono.just(new Mirror()), () -> this.loops, new AtomicInteger()::addAndGet,
 			(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -47,7 +48,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 	private final Supplier<EventLoops> loops;
 
-	private final AtomicInteger open;
+	private final IntConsumer open;
 
 	private final NodeMonitor.Source monitors;
 
@@ -82,11 +83,11 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 	/**
 	 * Create the connections. Nothing is connected yet.
 	 * @param loops provides the event loops, before the first connection
-	 * @param open counts the open connections of the whole application
+	 * @param open receives each change of the number of open connections
 	 * @param monitors creates the monitor of the calls to each node
 	 */
 	public NodeConnections(NodeDirectory directory, NodeConnector connector, Supplier<EventLoops> loops,
-			AtomicInteger open, NodeMonitor.Source monitors, SelectionRules rules) {
+			IntConsumer open, NodeMonitor.Source monitors, SelectionRules rules) {
 		this.directory = directory;
 		this.connector = connector;
 		this.loops = loops;
@@ -280,7 +281,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 			.connect(address, member, fixedAddress,
 					(names) -> this.members.mayHaveToken(node, names, this.rules.peers()))
 			.doOnNext((opened) -> {
-				this.open.incrementAndGet();
+				this.open.accept(1);
 				this.sockets.add(opened);
 				opened.onClose().onErrorComplete().doFinally((signal) -> closed(opened)).subscribe();
 			});
@@ -288,7 +289,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 
 	private void closed(RSocket socket) {
 		this.sockets.remove(socket);
-		this.open.decrementAndGet();
+		this.open.accept(-1);
 	}
 
 	@Override

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.rpcnet.internal.net.HostAndPort;
@@ -24,18 +23,15 @@ record ContactPoints(MembershipSettings settings, EarlierMembers lost) {
 
 	/** Announce this node to its neighbours, and return the {@link #seeds()}. */
 	List<HostAndPort> announce(InetSocketAddress bound) {
-		return seedsOr((neighbours) -> neighbours.meet(bound));
+		Neighbours neighbours = this.settings.neighbours();
+		List<HostAndPort> met = (neighbours != null) ? neighbours.meet(bound) : List.of();
+		return this.settings.seeds().isEmpty() ? met : this.settings.seeds();
 	}
 
 	/** Return the configured seeds, or else the current neighbours. May block. */
 	List<HostAndPort> seeds() {
-		return seedsOr(Neighbours::find);
-	}
-
-	private List<HostAndPort> seedsOr(Function<Neighbours, List<HostAndPort>> search) {
 		Neighbours neighbours = this.settings.neighbours();
-		List<HostAndPort> found = (neighbours != null) ? search.apply(neighbours) : List.of();
-		return this.settings.seeds().isEmpty() ? found : this.settings.seeds();
+		return (neighbours != null && this.settings.seeds().isEmpty()) ? neighbours.find() : this.settings.seeds();
 	}
 
 	/** Return a random sample of the addresses at which members were seen earlier. */

@@ -2,6 +2,7 @@ package io.rpcnet.internal.settings;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -32,6 +33,15 @@ public record ApplicationProperties(Map<ConfigurationPropertyName, Class<?>> typ
 			}
 		}
 		return new ApplicationProperties(types);
+	}
+
+	/**
+	 * Return a test of whether the application reads a property. It inspects the beans
+	 * only when it is used.
+	 * @param ours a class of this library to leave out
+	 */
+	public static Predicate<String> readBy(ConfigurableListableBeanFactory beans, Class<?> ours) {
+		return (key) -> of(beans, ours).contain(key);
 	}
 
 	/**

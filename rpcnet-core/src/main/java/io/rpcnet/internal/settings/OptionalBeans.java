@@ -1,7 +1,7 @@
 package io.rpcnet.internal.settings;
 
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -18,12 +18,9 @@ public final class OptionalBeans {
 	private OptionalBeans() {
 	}
 
-	/** Return whether the application has a bean of one of the named types. */
+	/** Return whether the context itself has a bean of one of the named types. */
 	public static boolean exist(ListableBeanFactory beans, String... types) {
-		ClassLoader loader = (beans instanceof ConfigurableBeanFactory factory) ? factory.getBeanClassLoader() : null;
-		return Stream.of(types)
-			.anyMatch((type) -> ClassUtils.isPresent(type, loader)
-					&& beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), true, false).length > 0);
+		return present(beans, List.of(types)).stream().anyMatch((type) -> OwnBeans.contain(type, beans));
 	}
 
 	/**
@@ -31,17 +28,24 @@ public final class OptionalBeans {
 	 * context, or null if there is none.
 	 */
 	public static @Nullable String findName(ConfigurableListableBeanFactory beans, List<String> types) {
-		ClassLoader loader = beans.getBeanClassLoader();
-		for (String type : types) {
-			if (ClassUtils.isPresent(type, loader)) {
-				String[] names = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans,
-						ClassUtils.resolveClassName(type, loader), true, false);
-				if (names.length > 0) {
-					return names[0];
-				}
+		for (Class<?> type : present(beans, types)) {
+			String[] names = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false);
+			if (names.length > 0) {
+				return names[0];
 			}
 		}
 		return null;
+	}
+
+	private static List<Class<?>> present(ListableBeanFactory beans, List<String> types) {
+		ClassLoader loader = (beans instanceof ConfigurableBeanFactory factory) ? factory.getBeanClassLoader() : null;
+		List<Class<?>> present = new ArrayList<>();
+		for (String type : types) {
+			if (ClassUtils.isPresent(type, loader)) {
+				present.add(ClassUtils.resolveClassName(type, loader));
+			}
+		}
+		return present;
 	}
 
 }

@@ -45,7 +45,7 @@ public final class TestConnections {
 	public static NodeConnections toNodes(@Nullable ClusterMembership membership,
 			Function<String, Mono<RSocket>> connector, Supplier<EventLoops> loops) {
 		return new NodeConnections(new NodeDirectory(membership, null),
-				(address, member, fixed, trusted) -> connector.apply(address), loops, new AtomicInteger(),
+				(address, member, fixed, trusted) -> connector.apply(address), loops, new AtomicInteger()::addAndGet,
 				(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 	}
 

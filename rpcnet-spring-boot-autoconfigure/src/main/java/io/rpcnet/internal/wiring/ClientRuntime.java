@@ -91,9 +91,9 @@ public final class ClientRuntime implements SmartInitializingSingleton, Suspenda
 		return this.sockets;
 	}
 
-	/** Return the counter that each connection updates when it opens or closes. */
-	public AtomicInteger open() {
-		return this.open;
+	/** Record that connections have opened, or closed if the change is negative. */
+	public void countConnections(int change) {
+		this.open.addAndGet(change);
 	}
 
 	/** Return the number of open connections, in all regions. */

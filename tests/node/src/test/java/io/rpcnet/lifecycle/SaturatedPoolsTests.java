@@ -92,7 +92,7 @@ class SaturatedPoolsTests {
 				"--rpcnet.certificates.revoked=optional:file:" + revoked);
 		assertThat(caller.getBean(Names.class).nameLater().block(SOON)).isEqualTo("node");
 		Files.writeString(revoked, stolen.getCertificate().getSerialNumber().toString(16));
-		Awaitility.await().atMost(SOON).until(() -> caller.getBean(ClientRuntime.class).open().get() == 0);
+		Awaitility.await().atMost(SOON).until(() -> caller.getBean(ClientRuntime.class).openConnections() == 0);
 		this.authority.write(directory, "node", this.authority.named("localhost"));
 		assertThat(caller.getBean(Names.class).nameLater().block(SOON)).isEqualTo("node");
 	}

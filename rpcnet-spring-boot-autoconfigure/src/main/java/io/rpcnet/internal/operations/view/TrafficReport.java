@@ -15,7 +15,6 @@ import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.view.NodeViews.InFlight;
 import io.rpcnet.internal.server.Callers;
 import io.rpcnet.internal.server.ServerRuntime;
-import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.wiring.ClientRuntime;
 
@@ -43,9 +42,8 @@ public record TrafficReport(Supplier<List<ClientConnections>> outgoing, Supplier
 
 	InFlight inFlight() {
 		RequestLimits limits = this.limits.getIfAvailable();
-		InFlightCalls calls = (limits != null) ? limits.inFlight() : new InFlightCalls();
-		return new InFlight(calls.requests(), calls.streams(),
-				connections().mapToInt(ClientConnections.Connection::inFlight).sum());
+		int outgoing = connections().mapToInt(ClientConnections.Connection::inFlight).sum();
+		return (limits != null) ? new InFlight(limits.inFlight().requests(), limits.inFlight().streams(), outgoing) : new InFlight(0, 0, outgoing);
 	}
 
 	CountedCalls.Calls calls() {

@@ -114,7 +114,7 @@ class DnsServersTests {
 		await().atMost(SOON).until(() -> connections().equals(addresses(TWO)));
 		one.release.tryEmitEmpty();
 		assertThat(held.get(1, TimeUnit.MINUTES)).isEqualTo(ONE);
-		await().atMost(SOON).until(() -> this.client.getBean(ClientRuntime.class).open().get() == 1);
+		await().atMost(SOON).until(() -> this.client.getBean(ClientRuntime.class).openConnections() == 1);
 	}
 
 	@Test
