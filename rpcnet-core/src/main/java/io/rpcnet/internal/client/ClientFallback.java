@@ -76,11 +76,9 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 		};
 	}
 
-	// A server whose result has oversized files names the limits of both sides
 	private static boolean isOversizedRequest(RpcException failure) {
 		return Causes.include(failure, UnwritableValueException.class)
-				|| (RemoteMessages.exceedsServerPayloadLimit(failure)
-						&& !RemoteMessages.exceedsClientPayloadLimit(failure));
+				|| RemoteMessages.exceedsServerPayloadLimit(failure);
 	}
 
 	/**

@@ -32,9 +32,10 @@ public final class RemoteMessages {
 		return (start > 0 && end > 0) ? message.substring(start, end) : "";
 	}
 
-	/** Return whether a request, or the files of a response, were too large. */
+	/** Return whether a request was too large. */
 	public static boolean exceedsServerPayloadLimit(RpcException failure) {
-		return !failure.isRetryable() && message(failure).contains(SERVER_PAYLOAD_LIMIT);
+		// A server whose result has oversized files names the limits of both sides
+		return !failure.isRetryable() && message(failure).contains(SERVER_PAYLOAD_LIMIT) && !exceedsClientPayloadLimit(failure);
 	}
 
 	/** Return whether a response was too large. */
