@@ -1,12 +1,8 @@
 package io.rpcnet.client;
 
-import java.util.List;
-import java.util.stream.Stream;
-
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.cluster.ClusterMembership;
@@ -15,14 +11,12 @@ import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.tls.RpcCertificates;
-import io.rpcnet.token.RpcTokenProvider;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
  * Warns if the node of a child context uses parts of a parent context. The child does not
- * replace them, because its clients may rely on the parent's tokens and fallbacks. Also
- * warns if a child with its own clients ignores those beans.
+ * replace them, because its clients may rely on the parent's tokens and fallbacks. 
  *
  * @param child the beans of a context with a parent
  */
@@ -35,23 +29,7 @@ record ChildNodeCheck(ConfigurableListableBeanFactory child) {
 		if (OwnBeans.contain(RpcServer.class, this.child) || OwnBeans.contain(ClusterMembership.class, this.child)) {
 			warnings.run(this::checkParts);
 		}
-		if (OwnBeans.contain(RpcClientFactory.class, this.child)) {
-			warnings.run(() -> List.of(RpcTokenProvider.class, RpcFallback.class).forEach(this::warnIfIgnored));
 		}
-	}
-
-	private void warnIfIgnored(Class<?> type) {
-		List<String> ignored = Stream
-			.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.child, type, true, false))
-			.filter((name) -> !this.child.containsLocalBean(name))
-			.toList();
-		if (!ignored.isEmpty()) {
-			StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-				.reportFor(type.getName(), logger,
-						"The typed clients of this child context ignore the {} beans {} of a parent context. Move the beans to the child context",
-						type.getSimpleName(), ignored);
-		}
-	}
 
 	private void checkParts() {
 		if (inherits(RpcClientFactory.class, RpcClientAutoConfiguration.class)) {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationAutoConfiguration;
 import org.springframework.boot.micrometer.observation.autoconfigure.ObservationRegistryCustomizer;
@@ -34,7 +35,7 @@ record Observers(boolean tracers, boolean others) {
 		Class<?> tracers = find(TRACERS, beans);
 		boolean traced = false;
 		boolean seen = false;
-		for (String name : beans.getBeanNamesForType(ObservationHandler.class, true, false)) {
+		for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ObservationHandler.class, true, false)) {
 			Class<?> type = Objects.requireNonNullElse(beans.getType(name, false), ObservationHandler.class);
 			boolean isTracer = is(type, tracers);
 			traced |= isTracer;
@@ -45,7 +46,7 @@ record Observers(boolean tracers, boolean others) {
 
 	// A registry of the application may have handlers that are not beans
 	private static boolean isRegistryOfBoot(ConfigurableListableBeanFactory beans) {
-		return Arrays.stream(beans.getBeanNamesForType(ObservationRegistry.class, true, false))
+		return Arrays.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ObservationRegistry.class, true, false))
 			.allMatch((name) -> beans.containsBeanDefinition(name) && ObservationAutoConfiguration.class.getName()
 				.equals(beans.getBeanDefinition(name).getFactoryBeanName()));
 	}

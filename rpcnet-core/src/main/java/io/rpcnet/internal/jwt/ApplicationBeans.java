@@ -3,6 +3,7 @@ package io.rpcnet.internal.jwt;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanDefinition;
@@ -16,6 +17,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.settings.OptionalBeans;
+import io.rpcnet.internal.settings.OwnBeans;
 
 /**
  * Inspects how the application has configured Spring Security. Its search skips beans
@@ -36,14 +38,20 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	 * @return the bean, or null when the application has declared none for general use
 	 */
 	public @Nullable Object find(ResolvableType type) {
-		List<String> names = Arrays.stream(this.beans.getBeanNamesForType(type))
-			.filter((name) -> !isDeclaredIn(BOOT, name) && isForGeneralUse(name))
-			.toList();
+		List<String> names = OwnBeans.find(this.beans, declared(type));
 		if (names.isEmpty()) {
 			return null;
 		}
 		// Of several beans, Spring returns the primary one, or fails with advice
 		return (names.size() == 1) ? this.beans.getBean(names.get(0)) : this.beans.getBeanProvider(type).getObject();
+	}
+
+	private static Function<ConfigurableListableBeanFactory, List<String>> declared(ResolvableType type) {
+		return (context) -> Arrays.stream(context.getBeanNamesForType(type)).filter(new ApplicationBeans(context)::isOfApplication).toList();
+	}
+
+	private boolean isOfApplication(String name) {
+		return !isDeclaredIn(BOOT, name) && isForGeneralUse(name);
 	}
 
 	/** Return whether the application has a filter chain, which may be that of Boot. */
@@ -88,9 +96,7 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	}
 
 	private @Nullable Object findNearest(ResolvableType type) {
-		Object own = find(type);
-		return (own == null && this.beans.getParentBeanFactory() instanceof ConfigurableListableBeanFactory parent)
-				? new ApplicationBeans(parent).findNearest(type) : own;
+		return new ApplicationBeans(OwnBeans.nearest(this.beans, declared(type))).find(type);
 	}
 
 	private DecoderCustomizers decoderCustomizers(boolean reactive) {

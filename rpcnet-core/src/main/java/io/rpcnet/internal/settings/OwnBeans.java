@@ -1,10 +1,19 @@
 package io.rpcnet.internal.settings;
 
+import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.log.StartupWarnings;
 
 /**
  * Finds the beans of one context. Injection and ordinary lookups also find those of its
@@ -13,7 +22,44 @@ import org.springframework.beans.factory.ObjectProvider;
  */
 public final class OwnBeans {
 
+	private static final Logger logger = LoggerFactory.getLogger(OwnBeans.class);
+
 	private OwnBeans() {
+	}
+
+	/**
+	 * Search a context for beans with which the application configures its node. If only
+	 * an ancestor has such beans, warn that they do not apply.
+	 * @param search returns the names of the matching beans of one context
+	 * @return the names in the context itself
+	 */
+	public static List<String> find(ConfigurableListableBeanFactory beans,
+			Function<ConfigurableListableBeanFactory, List<String>> search) {
+		ConfigurableListableBeanFactory owner = nearest(beans, search);
+		List<String> names = search.apply(owner);
+		if (owner == beans) {
+			return names;
+		}
+		StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class))
+			.run(() -> names.forEach((name) -> StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
+				.reportFor(name, logger,
+						"The RPC calls of this child context ignore the bean '{}' of a parent context. Declare the bean in the child context", name)));
+		return List.of();
+	}
+
+	/**
+	 * Return the nearest context in which a search finds beans, or else the given one.
+	 */
+	public static ConfigurableListableBeanFactory nearest(ConfigurableListableBeanFactory beans,
+			Function<ConfigurableListableBeanFactory, List<String>> search) {
+		BeanFactory next = beans;
+		while (next instanceof ConfigurableListableBeanFactory context) {
+			if (!search.apply(context).isEmpty()) {
+				return context;
+			}
+			next = context.getParentBeanFactory();
+		}
+		return beans;
 	}
 
 	/** Return whether the context itself has a bean of a type, without creating it. */

@@ -15,6 +15,7 @@ import org.springframework.security.authorization.AuthorizationManagerFactory;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.security.PermittingExpressionHandler;
+import io.rpcnet.internal.settings.OwnBeans;
 
 /**
  * The application's handlers of security expressions, as in {@code @PreAuthorize}.
@@ -48,10 +49,15 @@ public record ExpressionHandlers(ConfigurableListableBeanFactory beans) {
 	 * mode.
 	 */
 	public MethodSecurityExpressionHandler withoutOurs(ApplicationContext application) {
-		return Stream.concat(named(false).stream(), named(true).stream())
+		return OwnBeans.find(this.beans, (context) -> new ExpressionHandlers(context).byPrecedence())
+.stream()
 			.findFirst()
 			.map((name) -> this.beans.getBean(name, MethodSecurityExpressionHandler.class))
 			.orElseGet(() -> withoutBean(application));
+	}
+
+	private List<String> byPrecedence() {
+		return Stream.concat(named(false).stream(), named(true).stream()).toList();
 	}
 
 	// Like @EnableMethodSecurity, which uses the same deprecated method

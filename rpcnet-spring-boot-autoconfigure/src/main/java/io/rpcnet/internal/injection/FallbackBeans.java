@@ -1,5 +1,6 @@
 package io.rpcnet.internal.injection;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -14,6 +15,7 @@ import org.springframework.core.ResolvableType;
 import io.rpcnet.RpcContract;
 import io.rpcnet.client.RpcFallback;
 import io.rpcnet.internal.client.ClientFallback;
+import io.rpcnet.internal.settings.OwnBeans;
 
 /**
  * Finds the {@link RpcFallback} beans of contracts.
@@ -29,6 +31,20 @@ public final class FallbackBeans {
 	 * @return the fallback, or null if there is none
 	 */
 	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans) {
+		Stream.of(beans.getBeanNamesForType(RpcFallback.class, true, false)).forEach((name) -> requireContract(name, beans));
+		List<String> found = OwnBeans.find(beans, (context) -> namesFor(contract, context));
+		if (found.size() > 1) {
+			throw new FailureAnalyzedException(
+					"The beans %s are all an RpcFallback of %s.".formatted(found, contract.getName()),
+					"Keep one fallback for each contract.");
+		}
+		return found.stream()
+			.findFirst()
+			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class)))
+			.orElse(null);
+	}
+
+	private static List<String> namesFor(Class<?> contract, ConfigurableListableBeanFactory beans) {
 		Map<String, Class<?>> found = new TreeMap<>();
 		for (String name : beans.getBeanNamesForType(RpcFallback.class, true, false)) {
 			Class<?> type = ScopedProxyUtils.isScopedTarget(name) ? Object.class : contractOf(name, beans);
@@ -39,16 +55,14 @@ public final class FallbackBeans {
 		if (found.containsValue(contract)) {
 			found.values().retainAll(Set.of(contract));
 		}
-		if (found.size() > 1) {
-			throw new FailureAnalyzedException(
-					"The beans %s are all an RpcFallback of %s.".formatted(found.keySet(), contract.getName()),
-					"Keep one fallback for each contract.");
+		return List.copyOf(found.keySet());
+	}
+
+	private static void requireContract(String name, ConfigurableListableBeanFactory beans) {
+		if (!ScopedProxyUtils.isScopedTarget(name) && contractOf(name, beans) == Object.class) {
+			throw new FailureAnalyzedException("The RpcFallback bean '%s' does not name its contract.".formatted(name),
+					"Declare its type with the contract, as in RpcFallback<Stock>.");
 		}
-		return found.keySet()
-			.stream()
-			.findFirst()
-			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class)))
-			.orElse(null);
 	}
 
 	private static Class<?> contractOf(String name, ConfigurableListableBeanFactory beans) {
@@ -57,12 +71,10 @@ public final class FallbackBeans {
 				.filter(beans::containsBeanDefinition)
 				.map((defined) -> beans.getMergedBeanDefinition(defined).getResolvableType()),
 					Stream.of(ResolvableType.forClass(beans.getType(name, false))))
-			.map((type) -> type.as(RpcFallback.class).getGeneric().toClass())
+			.<Class<?>>map((type) -> type.as(RpcFallback.class).getGeneric().toClass())
 			.filter((type) -> type != Object.class)
 			.findFirst()
-			.orElseThrow(() -> new FailureAnalyzedException(
-					"The RpcFallback bean '%s' does not name its contract.".formatted(name),
-					"Declare its type with the contract, as in RpcFallback<Stock>."));
+			.orElse(Object.class);
 	}
 
 }

@@ -231,9 +231,9 @@ class ChildContextTests {
 	@Test
 	@Tag("slow")
 	void clientsOfAChildReportTheTokenProviderAndFallbackOfItsParent(CapturedOutput output) {
-		child(this.nodes.start(ClientBeans.class), Caller.class);
-		assertThat(output).containsOnlyOnce("ignore the RpcTokenProvider beans [tokens]")
-			.containsOnlyOnce("ignore the RpcFallback beans [fallback]");
+		child(this.nodes.start(ClientBeans.class), Caller.class).getBean(Prices.class);
+		assertThat(output).containsOnlyOnce("ignore the bean 'tokens'")
+			.containsOnlyOnce("ignore the bean 'fallback'");
 	}
 
 	private void assertGetsCalls(ConfigurableApplicationContext node) {

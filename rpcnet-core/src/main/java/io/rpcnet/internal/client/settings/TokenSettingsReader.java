@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ResolvableType;
@@ -42,13 +42,14 @@ import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.settings.ConfigurableNames;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.token.RpcTokenProvider;
 
 /**
  * Reads where calls get their tokens: from {@code rpcnet.client.token},
  * {@code rpcnet.client.contracts.<name>.token}, or a bean.
  */
-public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) {
+public record TokenSettingsReader(ConfigurableListableBeanFactory beans, CallLocals locals) {
 
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.client.TokenSettingsReader");
 
@@ -205,7 +206,7 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 	}
 
 	private TokenSource provider(String bean, String key) {
-		List<String> names = List.of(this.beans.getBeanNamesForType(RpcTokenProvider.class));
+		List<String> names = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, RpcTokenProvider.class));
 		if (!names.contains(bean)) {
 			throw new FailureAnalyzedException(
 					"'%s' is '%s', but no bean of type RpcTokenProvider has that name.".formatted(key, bean),
@@ -216,9 +217,7 @@ public record TokenSettingsReader(ListableBeanFactory beans, CallLocals locals) 
 
 	// Created with the first token, so that the bean may itself depend on clients
 	private @Nullable TokenSource ofBean(Set<String> named) {
-		List<String> names = Stream.of(this.beans.getBeanNamesForType(RpcTokenProvider.class))
-			.filter((name) -> !named.contains(name))
-			.toList();
+		List<String> names = OwnBeans.find(this.beans, (context) -> Stream.of(context.getBeanNamesForType(RpcTokenProvider.class)).filter((name) -> !named.contains(name)).toList());
 		if (names.isEmpty()) {
 			return null;
 		}
