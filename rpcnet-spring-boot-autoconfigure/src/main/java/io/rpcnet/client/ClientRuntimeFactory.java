@@ -23,6 +23,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.injection.ImportedContract;
+import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.policy.CallPolicies;
@@ -95,7 +96,7 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	}
 
 	private ClientTokens tokens(ClientSettings settings, CallLocals locals) {
-		return new TokenSettingsReader(beans(), locals).read(this.properties.token(), settings.contracts(),
+		return new TokenSettingsReader(beans(), DeferredBeans.of(this.application), locals).read(this.properties.token(), settings.contracts(),
 				this::isEncrypted,
 				beans().getBeanProvider(TokenWithholding.class).getIfAvailable(() -> TokenWithholding.NONE));
 	}

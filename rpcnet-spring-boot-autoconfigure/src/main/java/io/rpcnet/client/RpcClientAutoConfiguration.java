@@ -49,6 +49,7 @@ import io.rpcnet.internal.injection.FallbackBeans;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
 import io.rpcnet.internal.injection.TaggedClients;
+import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.proxy.NodeBroadcast;
@@ -108,9 +109,10 @@ public final class RpcClientAutoConfiguration {
 		ConfigurableListableBeanFactory beans = application.getBeanFactory();
 		List<PayloadCodec> formats = PayloadCodecs.with(codecs.orderedStream().toList(),
 				ApplicationJacksonFactory.create(beans));
+		DeferredBeans fallbacks = DeferredBeans.of(application);
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections, formats, runtime.policies().client(),
 				interceptors.orderedStream().toList(), CallObservers.monitor(beans), CallObservers.tracer(beans),
-				runtime.tokens().get(), regions.getIfAvailable(), (contract) -> FallbackBeans.find(contract, beans),
+				runtime.tokens().get(), regions.getIfAvailable(), (contract) -> FallbackBeans.find(contract, beans, fallbacks),
 				StartupWarnings.of(warnings));
 		Readiness readiness = new Readiness(factory,
 				new RelayCheck(routes, application instanceof ReactiveWebApplicationContext));

@@ -2,10 +2,10 @@ package io.rpcnet.internal.credentials;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.http.converter.FormHttpMessageConverter;
 import org.springframework.security.oauth2.client.endpoint.OAuth2AccessTokenResponseClient;
@@ -36,13 +36,13 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * @param registration the name of the registration
  * @param registrations the repository of a servlet application
  * @param reactiveRegistrations the repository of a reactive application
- * @param clients the application's blocking client for the token endpoint
- * @param reactiveClients its reactive client
+ * @param client the application's blocking client for the token endpoint
+ * @param reactiveClient its reactive client
  */
-public record ClientCredentialsTokens(String registration, ObjectProvider<ClientRegistrationRepository> registrations,
-		ObjectProvider<ReactiveClientRegistrationRepository> reactiveRegistrations,
-		ObjectProvider<OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest>> clients,
-		ObjectProvider<ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest>> reactiveClients)
+public record ClientCredentialsTokens(String registration, @Nullable ClientRegistrationRepository registrations,
+		@Nullable ReactiveClientRegistrationRepository reactiveRegistrations,
+		@Nullable OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> client,
+		@Nullable ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> reactiveClient)
 		implements
 			Supplier<Mono<TokenText>> {
 
@@ -60,18 +60,15 @@ public record ClientCredentialsTokens(String registration, ObjectProvider<Client
 			.map((response) -> text(response.getAccessToken()));
 	}
 
-	// Without a web server, Boot creates both kinds of repositories, otherwise the one
-	// for its kind of web server
 	private Mono<ClientRegistration> find() {
-		ClientRegistrationRepository known = this.registrations.getIfAvailable();
+		ClientRegistrationRepository known = this.registrations;
 		return (known != null) ? Mono.fromCallable(() -> known.findByRegistrationId(this.registration))
-				: this.reactiveRegistrations.getObject().findByRegistrationId(this.registration);
+				: Objects.requireNonNull(this.reactiveRegistrations).findByRegistrationId(this.registration);
 	}
 
 	private Mono<OAuth2AccessTokenResponse> request(OAuth2ClientCredentialsGrantRequest request) {
-		OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> client = this.clients.getIfUnique();
-		ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> reactive = this.reactiveClients
-			.getIfUnique();
+		OAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> client = this.client;
+		ReactiveOAuth2AccessTokenResponseClient<OAuth2ClientCredentialsGrantRequest> reactive = this.reactiveClient;
 		if (client == null && reactive != null) {
 			return reactive.getTokenResponse(request);
 		}

@@ -15,6 +15,7 @@ import org.springframework.core.ResolvableType;
 import io.rpcnet.RpcContract;
 import io.rpcnet.client.RpcFallback;
 import io.rpcnet.internal.client.ClientFallback;
+import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.settings.OwnBeans;
 
 /**
@@ -30,7 +31,12 @@ public final class FallbackBeans {
 	 * the interface of an HTTP client that extends the contract.
 	 * @return the fallback, or null if there is none
 	 */
-	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans) {
+	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans, DeferredBeans deferred) {
+		String name = findName(contract, beans);
+		return (name != null) ? new ClientFallback(deferred.<RpcFallback<?>>keep(name, () -> beans.getBean(name, RpcFallback.class))) : null;
+	}
+
+	static @Nullable String findName(Class<?> contract, ConfigurableListableBeanFactory beans) {
 		Stream.of(beans.getBeanNamesForType(RpcFallback.class, true, false)).forEach((name) -> requireContract(name, beans));
 		List<String> found = OwnBeans.find(beans, (context) -> namesFor(contract, context));
 		if (found.size() > 1) {
@@ -38,10 +44,7 @@ public final class FallbackBeans {
 					"The beans %s are all an RpcFallback of %s.".formatted(found, contract.getName()),
 					"Keep one fallback for each contract.");
 		}
-		return found.stream()
-			.findFirst()
-			.map((name) -> new ClientFallback(() -> beans.getBean(name, RpcFallback.class)))
-			.orElse(null);
+		return found.isEmpty() ? null : found.get(0);
 	}
 
 	private static List<String> namesFor(Class<?> contract, ConfigurableListableBeanFactory beans) {

@@ -145,7 +145,7 @@ public final class HttpClientFeatures {
 	}
 
 	private void checkFeignBeans(MergedAnnotation<?> feign, ContractSettings own, Class<?> contract) {
-		if (FallbackBeans.find(contract, this.beans) == null) {
+		if (FallbackBeans.findName(contract, this.beans) == null) {
 			Stream.of("fallback", "fallbackFactory")
 				.filter(feign::hasNonDefaultValue)
 				.forEach((attribute) -> StartupWarning.FEIGN_FALLBACK.reportFor(Contract.nameOf(contract), logger,

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -39,6 +38,7 @@ import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.credentials.TokenText;
 import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.settings.ConfigurableNames;
@@ -49,7 +49,7 @@ import io.rpcnet.token.RpcTokenProvider;
  * Reads where calls get their tokens: from {@code rpcnet.client.token},
  * {@code rpcnet.client.contracts.<name>.token}, or a bean.
  */
-public record TokenSettingsReader(ConfigurableListableBeanFactory beans, CallLocals locals) {
+public record TokenSettingsReader(ConfigurableListableBeanFactory beans, DeferredBeans deferred, CallLocals locals) {
 
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.client.TokenSettingsReader");
 
@@ -190,19 +190,26 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, CallLoc
 							+ "add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-client, "
 							+ "or declare a ClientRegistrationRepository.");
 		}
-		return new ClientCredentialsTokens(name, this.beans.getBeanProvider(ClientRegistrationRepository.class),
-				this.beans.getBeanProvider(ReactiveClientRegistrationRepository.class),
-				tokenClients(OAuth2AccessTokenResponseClient.class),
-				tokenClients(ReactiveOAuth2AccessTokenResponseClient.class));
+		Supplier<ClientCredentialsTokens> tokens = this.deferred.keep(key, () -> clientCredentials(name));
+		return () -> tokens.get().get();
+	}
+
+	// Without a web server, Boot creates both kinds of repositories, otherwise the one
+	// for its kind of web server
+	private ClientCredentialsTokens clientCredentials(String name) {
+		ClientRegistrationRepository blocking = this.beans.getBeanProvider(ClientRegistrationRepository.class).getIfAvailable();
+		ReactiveClientRegistrationRepository reactive = (blocking != null) ? null : this.beans.getBean(ReactiveClientRegistrationRepository.class);
+return new ClientCredentialsTokens(name, blocking, reactive, tokenClient(OAuth2AccessTokenResponseClient.class),
+				tokenClient(ReactiveOAuth2AccessTokenResponseClient.class));
 	}
 
 	private boolean hasBean(Class<?> type) {
 		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, type, true, false).length > 0;
 	}
 
-	private <T> ObjectProvider<T> tokenClients(Class<?> type) {
+	private <T> @Nullable T tokenClient(Class<?> type) {
 		return this.beans
-			.getBeanProvider(ResolvableType.forClassWithGenerics(type, OAuth2ClientCredentialsGrantRequest.class));
+			.<T>getBeanProvider(ResolvableType.forClassWithGenerics(type, OAuth2ClientCredentialsGrantRequest.class)).getIfUnique();
 	}
 
 	private TokenSource provider(String bean, String key) {
@@ -212,20 +219,23 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, CallLoc
 					"'%s' is '%s', but no bean of type RpcTokenProvider has that name.".formatted(key, bean),
 					names.isEmpty() ? "Declare an RpcTokenProvider bean." : "Use one of %s.".formatted(names));
 		}
-		return kept("'%s'".formatted(key), () -> this.beans.getBean(bean, RpcTokenProvider.class).token(), null);
+		return ofProvider("'%s'".formatted(key), () -> this.beans.getBean(bean, RpcTokenProvider.class));
 	}
 
-	// Created with the first token, so that the bean may itself depend on clients
 	private @Nullable TokenSource ofBean(Set<String> named) {
 		List<String> names = OwnBeans.find(this.beans, (context) -> Stream.of(context.getBeanNamesForType(RpcTokenProvider.class)).filter((name) -> !named.contains(name)).toList());
 		if (names.isEmpty()) {
 			return null;
 		}
-		return kept("the RpcTokenProvider of the application",
-				() -> ((names.size() == 1) ? this.beans.getBean(names.get(0), RpcTokenProvider.class)
-						: this.beans.getBean(RpcTokenProvider.class))
-					.token(),
-				null);
+		return ofProvider("the RpcTokenProvider of the application",
+				() -> (names.size() == 1) ? this.beans.getBean(names.get(0), RpcTokenProvider.class)
+						: this.beans.getBean(RpcTokenProvider.class));
+	}
+
+	// Created with the first token, so that the bean may itself depend on clients
+	private TokenSource ofProvider(String origin, Supplier<RpcTokenProvider> lookup) {
+		Supplier<RpcTokenProvider> provider = this.deferred.keep(origin, lookup);
+		return kept(origin, () -> provider.get().token(), null);
 	}
 
 }
