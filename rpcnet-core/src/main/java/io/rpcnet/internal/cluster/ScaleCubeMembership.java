@@ -39,6 +39,7 @@ import io.rpcnet.internal.gossip.ReportExchange;
 import io.rpcnet.internal.gossip.Suspicions;
 import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.RpcThreads;
 
 /**
@@ -69,6 +70,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	private final ClusterEvents events;
 
 	private final RpcThreads threads = RpcThreads.ofStartingApplication();
+
+	private final StartupWarnings warnings = StartupWarnings.current();
 
 	private final LostMembers lost = new LostMembers(System::nanoTime);
 
@@ -176,6 +179,10 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 
 	@Override
 	public void start() {
+		this.warnings.run(this::join);
+	}
+
+	private void join() {
 		if (this.settings.tls() == null) {
 			StartupWarning.PLAINTEXT.report(logger,
 					"Gossip is not encrypted, because 'rpcnet.cluster.ssl.enabled' is false: anyone on the "

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.JvmKeeper;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.transport.RpcServer;
@@ -20,6 +21,8 @@ public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> im
 
 	/** Limits the wait for event loops that have ended or are blocked. */
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+
+	private final StartupWarnings warnings = StartupWarnings.current();
 
 	private volatile @Nullable E endpoint;
 
@@ -48,7 +51,7 @@ public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> im
 			this.endpoint = opened;
 			this.started = true;
 			this.keeper = new JvmKeeper();
-			opened(opened);
+			this.warnings.run(() -> opened(opened));
 		}
 	}
 

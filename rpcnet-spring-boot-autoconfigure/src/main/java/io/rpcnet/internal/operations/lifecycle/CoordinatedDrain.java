@@ -19,6 +19,7 @@ import org.springframework.context.SmartLifecycle;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.lifecycle.AbstractLifecycle;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.lifecycle.LifecycleProperties;
@@ -56,6 +57,8 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 
 	private final ScheduledThreadPoolExecutor executor;
 
+	private final StartupWarnings warnings = StartupWarnings.current();
+
 	private @Nullable Run run;
 
 	/**
@@ -84,6 +87,10 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 			super.start();
 			takeCalls();
 		}
+		this.warnings.run(this::checkPhaseTimeout);
+	}
+
+	private void checkPhaseTimeout() {
 		Duration usual = (this.node.member() != null) ? USUAL_HEARING_TIME : Duration.ZERO;
 		Duration needed = longest().plus(Collections.max(List.of(this.node.hearingTime(), usual)));
 		if (this.node.server() != null && this.phaseTimeout.compareTo(needed) < 0) {
