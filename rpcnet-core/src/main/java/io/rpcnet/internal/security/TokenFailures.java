@@ -13,7 +13,6 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.AuthenticationServiceException;
 import org.springframework.security.core.AuthenticationException;
-import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
@@ -71,16 +70,19 @@ final class TokenFailures {
 		if (failure instanceof JwtValidationException invalid) {
 			String reasons = invalid.getErrors()
 				.stream()
-				.map(OAuth2Error::getDescription)
+				.map((error) -> StringUtils.hasText(error.getDescription()) ? error.getDescription() : error.getErrorCode())
 				.distinct()
 				.collect(Collectors.joining("; "));
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
 					"The token is not accepted: %s.".formatted(Printable.text(reasons)));
 		}
 		if (failure instanceof BadJwtException || doesNotFitItsKey(failure)) {
+if (logger.isDebugEnabled()) {
+logger.debug("A token was rejected by the JWT decoder: {}", Printable.text(describe(failure, token)));
+}
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
-					"The token is not accepted: it is not a signed JWT, or was "
-							+ "not signed with one of the issuer's keys.");
+					"The token is not accepted: it is not a signed JWT, was not signed with one of the issuer's keys, "
+							+ "or the application's decoder has rejected it.");
 		}
 		return ofApplication("the JWT decoder or a validator", failure, token);
 	}
