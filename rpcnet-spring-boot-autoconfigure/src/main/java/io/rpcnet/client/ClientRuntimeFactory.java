@@ -25,6 +25,7 @@ import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.lifecycle.Lazy;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
@@ -58,9 +59,11 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 			.imported(beans().getBeanProvider(ImportedContract.class))
 			.warnIfEmpty(environment)
 			.read(this::isEncrypted, () -> loops().areInMemory());
+		// The first client may be created after the startup
+		StartupWarnings warnings = StartupWarnings.current();
 		Lazy<CallPolicies> policies = new Lazy<>(() -> policies(settings));
-		Lazy<ClientTokens> tokens = new Lazy<>(() -> tokens(settings, locals));
-		Lazy<RpcConnectionFactory> sockets = new Lazy<>(() -> sockets(reader, settings));
+		Lazy<ClientTokens> tokens = new Lazy<>(() -> warnings.get(() -> tokens(settings, locals)));
+		Lazy<RpcConnectionFactory> sockets = new Lazy<>(() -> warnings.get(() -> sockets(reader, settings)));
 		boolean configured = BoundProperties.areSet(ContractSettingsReader.CLIENT, environment);
 		return new ClientRuntime(settings, policies, servers, reader.balancing(node), tokens, sockets, configured);
 	}
