@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
@@ -17,6 +18,8 @@ final class Failure {
 	static final int MIN_COUNT = 3;
 
 	private static final double MIN_SHARE = 0.05;
+
+	private static final Pattern METHOD_LIMIT = Pattern.compile("\\.methods(\\.[^.\\]]+|\\[[^.\\]]+])\\.[a-z-]+$");
 
 	final Report node;
 
@@ -80,7 +83,22 @@ final class Failure {
 	}
 
 	String contract() {
-		return this.route.substring(0, Math.max(0, this.route.lastIndexOf('.')));
+		return contractOf(this.route);
+	}
+
+	private static String contractOf(String route) {
+		return route.substring(0, Math.max(0, route.lastIndexOf('.')));
+	}
+
+	/**
+	 * Return whether calls of a route count towards the limit that has rejected these
+	 * calls. Its property shows whether it applies to a method, a contract or the node.
+	 */
+	boolean sharesLimitWith(String route) {
+		if (METHOD_LIMIT.matcher(this.subject).find()) {
+			return route.equals(this.route);
+		}
+		return !this.subject.contains(".contracts") || contractOf(route).equals(contract());
 	}
 
 	long millis() {
