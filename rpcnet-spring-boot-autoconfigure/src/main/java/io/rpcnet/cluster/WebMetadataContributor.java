@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.internal.cluster.ActuatorEntries;
+import io.rpcnet.internal.cluster.metadata.ActuatorEntries;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.OneMachine;

@@ -7,7 +7,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.cluster.AttachedNode;
+import io.rpcnet.internal.cluster.metadata.AttachedNode;
 import io.rpcnet.internal.connection.AttachedRpcServer;
 import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;

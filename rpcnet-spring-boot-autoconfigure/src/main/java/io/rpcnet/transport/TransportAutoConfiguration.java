@@ -28,8 +28,8 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.cluster.AttachedNode;
-import io.rpcnet.internal.cluster.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.AttachedNode;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.OnAttachedCondition;
 import io.rpcnet.internal.condition.OnRpcServerCondition;

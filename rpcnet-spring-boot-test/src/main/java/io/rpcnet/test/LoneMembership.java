@@ -18,8 +18,8 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.cluster.ClosedMembership;
-import io.rpcnet.internal.cluster.NodeDescriber;
-import io.rpcnet.internal.cluster.OwnNode;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.OwnNode;
 import io.rpcnet.internal.contract.Contract;
 
 /**

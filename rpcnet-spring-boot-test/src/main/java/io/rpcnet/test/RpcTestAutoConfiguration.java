@@ -8,7 +8,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.cluster.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
 
 /**
  * Auto-configuration that replaces the network, cluster membership and authentication

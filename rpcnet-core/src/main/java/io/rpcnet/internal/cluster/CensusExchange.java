@@ -3,6 +3,7 @@ package io.rpcnet.internal.cluster;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.cluster.metadata.Census;
 
 /**
  * Passes a {@link Census} to nodes that join. It is part of the node metadata, which a

@@ -7,6 +7,9 @@ import io.scalecube.cluster.Member;
 import io.scalecube.cluster.membership.MembershipEvent;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.cluster.metadata.Census;
+import io.rpcnet.internal.cluster.metadata.NodeCodec;
+
 /**
  * The {@link Census} that each member has offered. Thread-safe.
  */

@@ -17,6 +17,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.cluster.metadata.NodeCodec;
 import io.rpcnet.internal.gossip.MemberQueries;
 import io.rpcnet.internal.net.HostAndPort;
 import io.rpcnet.internal.thread.RpcScheduler;

@@ -17,6 +17,7 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeRegistry;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
 import io.rpcnet.internal.log.WarningThrottle;
 
 /**

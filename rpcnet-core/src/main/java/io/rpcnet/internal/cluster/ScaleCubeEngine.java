@@ -15,6 +15,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.cluster.metadata.NodeCodec;
 import io.rpcnet.internal.gossip.GossipNetwork;
 import io.rpcnet.internal.gossip.MembershipRecords;
 import io.rpcnet.internal.gossip.ScaleCubeProtocol;

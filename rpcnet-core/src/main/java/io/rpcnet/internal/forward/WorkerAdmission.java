@@ -17,7 +17,7 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
-import io.rpcnet.internal.cluster.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;

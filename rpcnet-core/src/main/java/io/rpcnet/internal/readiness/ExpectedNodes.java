@@ -13,7 +13,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeFailed;
 import io.rpcnet.cluster.NodeJoined;
 import io.rpcnet.cluster.NodeLeft;
-import io.rpcnet.internal.cluster.Census;
+import io.rpcnet.internal.cluster.metadata.Census;
 import io.rpcnet.internal.log.Printable;
 
 /**

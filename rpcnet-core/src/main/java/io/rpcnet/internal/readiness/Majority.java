@@ -24,9 +24,9 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.PartitionBegan;
 import io.rpcnet.cluster.PartitionEnded;
 import io.rpcnet.internal.cluster.AttachedMembers;
-import io.rpcnet.internal.cluster.Census;
 import io.rpcnet.internal.cluster.CensusExchange;
 import io.rpcnet.internal.cluster.EventDelivery;
+import io.rpcnet.internal.cluster.metadata.Census;
 import io.rpcnet.internal.readiness.ExpectedNodes.Loss;
 import io.rpcnet.internal.thread.RpcScheduler;
 

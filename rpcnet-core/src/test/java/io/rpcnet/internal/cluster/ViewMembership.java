@@ -16,6 +16,7 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.TestNodes;
 import io.rpcnet.cluster.WorkerRegistry;
+import io.rpcnet.internal.cluster.metadata.Census;
 
 /**
  * Membership without gossip: a test changes the view, as the engine otherwise does.

@@ -24,9 +24,9 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.PartitionBegan;
 import io.rpcnet.cluster.PartitionEnded;
 import io.rpcnet.cluster.TestNodes;
-import io.rpcnet.internal.cluster.Census;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ViewMembership;
+import io.rpcnet.internal.cluster.metadata.Census;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

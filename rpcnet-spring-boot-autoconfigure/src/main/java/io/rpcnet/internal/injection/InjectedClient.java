@@ -17,7 +17,7 @@ import org.springframework.core.annotation.MergedAnnotations;
 
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.internal.cluster.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
 
 /**

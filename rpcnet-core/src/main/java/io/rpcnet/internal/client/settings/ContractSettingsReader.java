@@ -16,7 +16,7 @@ import org.springframework.boot.context.properties.source.MutuallyExclusiveConfi
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
-import io.rpcnet.internal.cluster.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeDescriber;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.cluster.NodeState;
-import io.rpcnet.internal.cluster.OwnNode;
+import io.rpcnet.internal.cluster.metadata.OwnNode;
 import io.rpcnet.internal.connection.control.DrainNotices;
 import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.transport.RpcServer;

@@ -8,6 +8,8 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
+import io.rpcnet.internal.cluster.metadata.Census;
+import io.rpcnet.internal.cluster.metadata.NodeCodec;
 
 /**
  * Decodes fuzzed descriptions of nodes.

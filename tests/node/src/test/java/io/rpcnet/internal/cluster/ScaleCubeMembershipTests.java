@@ -35,6 +35,7 @@ import io.rpcnet.cluster.NodeLeft;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.ReservedPorts;
+import io.rpcnet.internal.cluster.metadata.Census;
 import io.rpcnet.internal.gossip.GossipFrames;
 import io.rpcnet.internal.gossip.GossipTransport;
 

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import io.rpcnet.cluster.NodeState;
-import io.rpcnet.internal.cluster.OwnNode;
+import io.rpcnet.internal.cluster.metadata.OwnNode;
 import io.rpcnet.internal.connection.control.DrainNotices;
 import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.lifecycle.LifecycleProperties;

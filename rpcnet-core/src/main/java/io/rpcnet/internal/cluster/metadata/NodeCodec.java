@@ -1,4 +1,4 @@
-package io.rpcnet.internal.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -27,7 +27,7 @@ import io.rpcnet.internal.wire.NettyThreadLocals;
  * version of the format, then a CBOR map. Unknown fields are ignored, so that newer nodes
  * can add some.
  */
-final class NodeCodec implements MetadataCodec {
+public final class NodeCodec implements MetadataCodec {
 
 	private static final byte FORMAT = 1;
 
@@ -40,14 +40,14 @@ final class NodeCodec implements MetadataCodec {
 		NettyThreadLocals.initializeBuffers();
 	}
 
-	static byte[] encode(Node node) {
+	public static byte[] encode(Node node) {
 		return new NodeWriter().write(FORMAT, node, null);
 	}
 
 	/**
 	 * Encode a node with as much of its census as fits into {@link #MAX_LENGTH}.
 	 */
-	static byte[] encode(Node node, Census census) {
+	public static byte[] encode(Node node, Census census) {
 		return Stream.of(census, census.withoutLost())
 			.map((candidate) -> new NodeWriter().write(FORMAT, node, candidate))
 			.filter((bytes) -> bytes.length <= MAX_LENGTH)
@@ -62,7 +62,7 @@ final class NodeCodec implements MetadataCodec {
 	 * @return the node, which is {@link NodeState#UNREADABLE} if the bytes cannot be
 	 * decoded
 	 */
-	static Node decode(String memberId, String gossipAddress, @Nullable ByteBuffer bytes) {
+	public static Node decode(String memberId, String gossipAddress, @Nullable ByteBuffer bytes) {
 		Node node = decode(bytes, (description) -> description.toNode(gossipAddress));
 		return (node != null) ? node
 				: Node.builder(memberId, gossipAddress)
@@ -76,7 +76,7 @@ final class NodeCodec implements MetadataCodec {
 	 * Decode the census in the description of a node.
 	 * @return the census, or null if there is none or it cannot be decoded
 	 */
-	static @Nullable Census decodeCensus(ByteBuffer bytes) {
+	public static @Nullable Census decodeCensus(ByteBuffer bytes) {
 		return decode(bytes, Description::toCensus);
 	}
 

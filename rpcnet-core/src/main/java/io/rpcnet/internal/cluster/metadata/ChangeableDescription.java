@@ -1,4 +1,4 @@
-package io.rpcnet.internal.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
@@ -112,7 +112,7 @@ public final class NodeDescriber {
 	/**
 	 * Return the label of a node without the part that changes with each restart.
 	 */
-	static String stableName(Node node) {
+	public static String stableName(Node node) {
 		String application = node.application();
 		return (application != null && node.label().equals(defaultLabel(application, node.id()))) ? application
 				: node.label();

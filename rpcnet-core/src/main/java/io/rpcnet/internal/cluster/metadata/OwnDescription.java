@@ -1,4 +1,4 @@
-package io.rpcnet.internal.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import io.rpcnet.cluster.NodeState;
  * The description that this node publishes: its properties, later changes, and the
  * additions of each {@link NodeMetadataContributor}.
  */
-final class OwnDescription {
+public final class OwnDescription {
 
 	private final Supplier<List<NodeMetadataContributor>> contributors;
 
@@ -26,12 +26,12 @@ final class OwnDescription {
 
 	private volatile @Nullable Census census;
 
-	OwnDescription(Node template, Supplier<List<NodeMetadataContributor>> contributors) {
+	public OwnDescription(Node template, Supplier<List<NodeMetadataContributor>> contributors) {
 		this.template = template;
 		this.contributors = contributors;
 	}
 
-	Node template() {
+	public Node template() {
 		return this.template;
 	}
 
@@ -39,7 +39,7 @@ final class OwnDescription {
 	 * Set the census that is encoded with the description.
 	 * @return whether it has changed
 	 */
-	boolean changeCensus(Census census) {
+	public boolean changeCensus(Census census) {
 		boolean changed = !census.equals(this.census);
 		this.census = census;
 		return changed;
@@ -49,7 +49,7 @@ final class OwnDescription {
 	 * Ask the contributors, and return the complete description of a node that is up.
 	 * @throws FailureAnalyzedException if it is too long for others to read
 	 */
-	Node complete() {
+	public Node complete() {
 		Node complete = NodeDescriber.complete(this.template, this.contributors.get());
 		encode(complete);
 		encode(withLongestState(complete));
@@ -65,7 +65,7 @@ final class OwnDescription {
 	 * Encode a description of this node.
 	 * @throws FailureAnalyzedException if it is too long for others to read
 	 */
-	byte[] encode(Node self) {
+	public byte[] encode(Node self) {
 		Census census = this.census;
 		byte[] metadata = (census != null) ? NodeCodec.encode(self, census) : NodeCodec.encode(self);
 		if (metadata.length <= NodeCodec.MAX_LENGTH) {
@@ -87,7 +87,7 @@ final class OwnDescription {
 	 * @return the changed description
 	 * @throws IllegalArgumentException if it would be too long; nothing changes then
 	 */
-	Node change(Node current, UnaryOperator<Node> change) {
+	public Node change(Node current, UnaryOperator<Node> change) {
 		Node changed = change.apply(current);
 		int length = NodeCodec.encode(withLongestState(changed)).length;
 		Assert.isTrue(length <= NodeCodec.MAX_LENGTH,

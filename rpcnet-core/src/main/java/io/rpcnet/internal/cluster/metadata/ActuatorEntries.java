@@ -1,4 +1,4 @@
-package io.rpcnet.internal.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 import java.net.InetAddress;
 import java.util.stream.Collectors;
