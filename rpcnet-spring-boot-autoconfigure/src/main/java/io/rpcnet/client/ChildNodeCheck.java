@@ -16,7 +16,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
  * Warns if the node of a child context uses parts of a parent context. The child does not
- * replace them, because its clients may rely on the parent's tokens and fallbacks. 
+ * replace them, because its clients may rely on the parent's tokens and fallbacks.
  *
  * @param child the beans of a context with a parent
  */
@@ -29,7 +29,7 @@ record ChildNodeCheck(ConfigurableListableBeanFactory child) {
 		if (OwnBeans.contain(RpcServer.class, this.child) || OwnBeans.contain(ClusterMembership.class, this.child)) {
 			warnings.run(this::checkParts);
 		}
-		}
+	}
 
 	private void checkParts() {
 		if (inherits(RpcClientFactory.class, RpcClientAutoConfiguration.class)) {

@@ -99,8 +99,8 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	}
 
 	private ClientTokens tokens(ClientSettings settings, CallLocals locals) {
-		return new TokenSettingsReader(beans(), DeferredBeans.of(this.application), locals).read(this.properties.token(), settings.contracts(),
-				this::isEncrypted,
+		return new TokenSettingsReader(beans(), DeferredBeans.of(this.application), locals).read(
+				this.properties.token(), settings.contracts(), this::isEncrypted,
 				beans().getBeanProvider(TokenWithholding.class).getIfAvailable(() -> TokenWithholding.NONE));
 	}
 

@@ -51,8 +51,8 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 			return new NodeConnections(nodes,
 					(address, member, fixed, trusted) -> Mono
 						.error(new IllegalStateException("Not a member of a cluster")),
-					() -> this.beans.getBean(EventLoops.class), this.runtime::countConnections, (label) -> NodeMonitor.NONE,
-					SelectionRules.unrestricted(this.runtime.balancing()));
+					() -> this.beans.getBean(EventLoops.class), this.runtime::countConnections,
+					(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(this.runtime.balancing()));
 		}
 		// Created first, so that the event loops are closed after the connections
 		EventLoops shared = this.beans.getBean(EventLoops.class);

@@ -112,8 +112,8 @@ public final class RpcClientAutoConfiguration {
 		DeferredBeans fallbacks = DeferredBeans.of(application);
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections, formats, runtime.policies().client(),
 				interceptors.orderedStream().toList(), CallObservers.monitor(beans), CallObservers.tracer(beans),
-				runtime.tokens().get(), regions.getIfAvailable(), (contract) -> FallbackBeans.find(contract, beans, fallbacks),
-				StartupWarnings.of(warnings));
+				runtime.tokens().get(), regions.getIfAvailable(),
+				(contract) -> FallbackBeans.find(contract, beans, fallbacks), StartupWarnings.of(warnings));
 		Readiness readiness = new Readiness(factory,
 				new RelayCheck(routes, application instanceof ReactiveWebApplicationContext));
 		application.addApplicationListener(readiness);

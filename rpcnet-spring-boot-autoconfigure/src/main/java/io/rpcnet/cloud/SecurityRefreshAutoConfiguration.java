@@ -44,8 +44,7 @@ public final class SecurityRefreshAutoConfiguration {
 			ConfigurableListableBeanFactory beans, AccessRules rules, ObjectProvider<LocalIssuer> localIssuer) {
 		return new SecurityRefresh(properties, () -> {
 			SecurityProperties now = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class, environment);
-			return RuleSettings.read(now, environment,
-					ApplicationProperties.readBy(beans, SecurityProperties.class));
+			return RuleSettings.read(now, environment, ApplicationProperties.readBy(beans, SecurityProperties.class));
 		}, rules, OwnBeans.provider(TokenGate.class, beans), localIssuer);
 	}
 

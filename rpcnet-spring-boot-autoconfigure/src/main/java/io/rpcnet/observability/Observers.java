@@ -35,7 +35,8 @@ record Observers(boolean tracers, boolean others) {
 		Class<?> tracers = find(TRACERS, beans);
 		boolean traced = false;
 		boolean seen = false;
-		for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ObservationHandler.class, true, false)) {
+		for (String name : BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ObservationHandler.class, true,
+				false)) {
 			Class<?> type = Objects.requireNonNullElse(beans.getType(name, false), ObservationHandler.class);
 			boolean isTracer = is(type, tracers);
 			traced |= isTracer;
@@ -46,7 +47,8 @@ record Observers(boolean tracers, boolean others) {
 
 	// A registry of the application may have handlers that are not beans
 	private static boolean isRegistryOfBoot(ConfigurableListableBeanFactory beans) {
-		return Arrays.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ObservationRegistry.class, true, false))
+		return Arrays
+			.stream(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, ObservationRegistry.class, true, false))
 			.allMatch((name) -> beans.containsBeanDefinition(name) && ObservationAutoConfiguration.class.getName()
 				.equals(beans.getBeanDefinition(name).getFactoryBeanName()));
 	}

@@ -77,7 +77,8 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 
 	private void checkControllerFeatures(List<ServiceBean> services, RouteTable routes, ServerProperties server,
 			ListableBeanFactory beans) {
-		boolean mapped = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, RpcExceptionMapper.class, true, false).length > 0;
+		boolean mapped = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, RpcExceptionMapper.class, true,
+				false).length > 0;
 		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
 		routes.contracts()
 			.forEach((contract) -> ControllerFeatures.checkFileSize(contract,
@@ -88,7 +89,7 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 	private void configureHandlers(RouteTable routes, HandlerProperties properties, boolean virtual) {
 		HandlerSettings settings = HandlerSettings.read(this.application.getEnvironment(), routes);
 		String database = (properties.interruptOnCancel() != null) ? null
-: OptionalBeans.findName(this.application.getBeanFactory(), InterruptPolicy.DATABASE_TYPES);
+				: OptionalBeans.findName(this.application.getBeanFactory(), InterruptPolicy.DATABASE_TYPES);
 		InterruptPolicy interrupts = InterruptPolicy.read(properties, settings, database, routes, virtual);
 		routes.apply(interrupts, settings, properties.earlyRejection());
 	}

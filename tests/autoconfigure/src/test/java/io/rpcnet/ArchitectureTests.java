@@ -66,11 +66,11 @@ class ArchitectureTests {
 			Set.of("client", "server", "cloud"), Set.of("server.route", "client.context", "client.settings"),
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
 			Set.of("balancer.strategy"), Set.of("balancer.node"), Set.of("balancer.discovery", "security.review"),
-			Set.of("readiness", "schema", "dev"), Set.of("connection", "cluster"), Set.of("connection.control", "cluster.metadata"),
-			Set.of("frame", "gossip", "credentials"), Set.of("codec", "net", "security", "diagnosis"),
-			Set.of("codec.jackson", "call", "tls", "jwt"), Set.of("codec.jackson.time", "context"),
-			Set.of("codec.jackson.support"), Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"),
-			Set.of("log", "lifecycle"));
+			Set.of("readiness", "schema", "dev"), Set.of("connection", "cluster"),
+			Set.of("connection.control", "cluster.metadata"), Set.of("frame", "gossip", "credentials"),
+			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.jackson", "call", "tls", "jwt"),
+			Set.of("codec.jackson.time", "context"), Set.of("codec.jackson.support"),
+			Set.of("settings", "wire", "contract", "cbor", "codec.stream", "thread"), Set.of("log", "lifecycle"));
 
 	/**
 	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below

@@ -173,7 +173,8 @@ public final class ClientInvoker {
 	 * web servers log only the innermost exception.
 	 */
 	private static void showCaller(RpcException failure) {
-		StackTraceElement[] caller = StackWalker.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_REFLECT_FRAMES))
+		StackTraceElement[] caller = StackWalker
+			.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_REFLECT_FRAMES))
 			.walk((frames) -> frames.dropWhile((frame) -> !Proxy.isProxyClass(frame.getDeclaringClass()))
 				.map(StackWalker.StackFrame::toStackTraceElement)
 				.toArray(StackTraceElement[]::new));

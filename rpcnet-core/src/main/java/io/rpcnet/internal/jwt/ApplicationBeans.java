@@ -47,7 +47,9 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	}
 
 	private static Function<ConfigurableListableBeanFactory, List<String>> declared(ResolvableType type) {
-		return (context) -> Arrays.stream(context.getBeanNamesForType(type)).filter(new ApplicationBeans(context)::isOfApplication).toList();
+		return (context) -> Arrays.stream(context.getBeanNamesForType(type))
+			.filter(new ApplicationBeans(context)::isOfApplication)
+			.toList();
 	}
 
 	private boolean isOfApplication(String name) {

@@ -70,16 +70,17 @@ final class TokenFailures {
 		if (failure instanceof JwtValidationException invalid) {
 			String reasons = invalid.getErrors()
 				.stream()
-				.map((error) -> StringUtils.hasText(error.getDescription()) ? error.getDescription() : error.getErrorCode())
+				.map((error) -> StringUtils.hasText(error.getDescription()) ? error.getDescription()
+						: error.getErrorCode())
 				.distinct()
 				.collect(Collectors.joining("; "));
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
 					"The token is not accepted: %s.".formatted(Printable.text(reasons)));
 		}
 		if (failure instanceof BadJwtException || doesNotFitItsKey(failure)) {
-if (logger.isDebugEnabled()) {
-logger.debug("A token was rejected by the JWT decoder: {}", Printable.text(describe(failure, token)));
-}
+			if (logger.isDebugEnabled()) {
+				logger.debug("A token was rejected by the JWT decoder: {}", Printable.text(describe(failure, token)));
+			}
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
 					"The token is not accepted: it is not a signed JWT, was not signed with one of the issuer's keys, "
 							+ "or the application's decoder has rejected it.");

@@ -43,7 +43,8 @@ public final class OwnBeans {
 		StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class))
 			.run(() -> names.forEach((name) -> StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
 				.reportFor(name, logger,
-						"The RPC calls of this child context ignore the bean '{}' of a parent context. Declare the bean in the child context", name)));
+						"The RPC calls of this child context ignore the bean '{}' of a parent context. Declare the bean in the child context",
+						name)));
 		return List.of();
 	}
 

@@ -35,7 +35,8 @@ public final class RemoteMessages {
 	/** Return whether a request was too large. */
 	public static boolean exceedsServerPayloadLimit(RpcException failure) {
 		// A server whose result has oversized files names the limits of both sides
-		return !failure.isRetryable() && message(failure).contains(SERVER_PAYLOAD_LIMIT) && !exceedsClientPayloadLimit(failure);
+		return !failure.isRetryable() && message(failure).contains(SERVER_PAYLOAD_LIMIT)
+				&& !exceedsClientPayloadLimit(failure);
 	}
 
 	/** Return whether a response was too large. */

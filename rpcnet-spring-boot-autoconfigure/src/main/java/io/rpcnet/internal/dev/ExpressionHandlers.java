@@ -50,7 +50,7 @@ public record ExpressionHandlers(ConfigurableListableBeanFactory beans) {
 	 */
 	public MethodSecurityExpressionHandler withoutOurs(ApplicationContext application) {
 		return OwnBeans.find(this.beans, (context) -> new ExpressionHandlers(context).byPrecedence())
-.stream()
+			.stream()
 			.findFirst()
 			.map((name) -> this.beans.getBean(name, MethodSecurityExpressionHandler.class))
 			.orElseGet(() -> withoutBean(application));

@@ -34,7 +34,8 @@ final class ClientCycleFailureAnalyzer extends AbstractFailureAnalyzer<BeanCurre
 		}
 		return new FailureAnalysis(
 				"A bean that typed clients need, such as an interceptor or a Jackson module, depends on a typed client. "
-						+ "These beans form a cycle: %s -> %s.".formatted(String.join(" -> ", cycle), cause.getBeanName()),
+						+ "These beans form a cycle: %s -> %s.".formatted(String.join(" -> ", cycle),
+								cause.getBeanName()),
 				"Add @Lazy to the injection point of the client in this cycle, or inject an ObjectProvider.", cause);
 	}
 

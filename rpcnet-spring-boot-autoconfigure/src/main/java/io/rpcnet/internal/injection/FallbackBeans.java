@@ -31,13 +31,17 @@ public final class FallbackBeans {
 	 * the interface of an HTTP client that extends the contract.
 	 * @return the fallback, or null if there is none
 	 */
-	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans, DeferredBeans deferred) {
+	public static @Nullable ClientFallback find(Class<?> contract, ConfigurableListableBeanFactory beans,
+			DeferredBeans deferred) {
 		String name = findName(contract, beans);
-		return (name != null) ? new ClientFallback(deferred.<RpcFallback<?>>keep(name, () -> beans.getBean(name, RpcFallback.class))) : null;
+		return (name != null)
+				? new ClientFallback(deferred.<RpcFallback<?>>keep(name, () -> beans.getBean(name, RpcFallback.class)))
+				: null;
 	}
 
 	static @Nullable String findName(Class<?> contract, ConfigurableListableBeanFactory beans) {
-		Stream.of(beans.getBeanNamesForType(RpcFallback.class, true, false)).forEach((name) -> requireContract(name, beans));
+		Stream.of(beans.getBeanNamesForType(RpcFallback.class, true, false))
+			.forEach((name) -> requireContract(name, beans));
 		List<String> found = OwnBeans.find(beans, (context) -> namesFor(contract, context));
 		if (found.size() > 1) {
 			throw new FailureAnalyzedException(

@@ -24,7 +24,8 @@ class RestartWarningsTests {
 
 	@Test
 	void restartLogsNeitherIgnoredNorReportedWarnings(CapturedOutput output) {
-		this.nodes.start(Worker.class, "--rpcnet.warnings.ignore=plaintext", "--rpcnet.lifecycle.drain-timeout=1h").restart();
+		this.nodes.start(Worker.class, "--rpcnet.warnings.ignore=plaintext", "--rpcnet.lifecycle.drain-timeout=1h")
+			.restart();
 		assertThat(output).doesNotContain("[plaintext]").containsOnlyOnce("[shutdown-timeout]");
 	}
 

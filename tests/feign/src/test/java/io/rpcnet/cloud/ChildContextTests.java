@@ -232,8 +232,7 @@ class ChildContextTests {
 	@Tag("slow")
 	void clientsOfAChildReportTheTokenProviderAndFallbackOfItsParent(CapturedOutput output) {
 		child(this.nodes.start(ClientBeans.class), Caller.class).getBean(Prices.class);
-		assertThat(output).containsOnlyOnce("ignore the bean 'tokens'")
-			.containsOnlyOnce("ignore the bean 'fallback'");
+		assertThat(output).containsOnlyOnce("ignore the bean 'tokens'").containsOnlyOnce("ignore the bean 'fallback'");
 	}
 
 	private void assertGetsCalls(ConfigurableApplicationContext node) {

@@ -122,7 +122,10 @@ final class CallProblems {
 				.limit(3)
 				.forEach((other) -> problem.details.add("Meanwhile: " + other.text));
 		}
-		List<Rate> callers = this.rates.of(first.is("LIMIT") ? first.node.contracts() : List.of(first.route)).stream().filter((rate) -> first.sharesLimitWith(rate.route())).toList();
+		List<Rate> callers = this.rates.of(first.is("LIMIT") ? first.node.contracts() : List.of(first.route))
+			.stream()
+			.filter((rate) -> first.sharesLimitWith(rate.route()))
+			.toList();
 		if (!callers.isEmpty() && (first.is("LIMIT") || callers.get(0).calls() >= FLOOD)) {
 			Rate top = callers.get(0);
 			problem.details.add("%s sends %s of the calls (%s, %s/s)".formatted(top.caller(),

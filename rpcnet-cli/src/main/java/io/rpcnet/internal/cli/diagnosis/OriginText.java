@@ -93,7 +93,8 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 			lines.addAll(Waits.describe(this.origins.stream()
 				.map((origin) -> origin.node)
 				.distinct()
-				.flatMap((node) -> first.is("LIMIT") ? node.recent.stream("waits").filter((wait) -> first.sharesLimitWith(wait.text("route")))
+				.flatMap((node) -> first.is("LIMIT")
+						? node.recent.stream("waits").filter((wait) -> first.sharesLimitWith(wait.text("route")))
 						: node.recent("waits", first.route))));
 		}
 		lines.addAll(otherMethods(first));
@@ -120,7 +121,8 @@ record OriginText(List<Report> reports, FailureGraph graph, List<Failure> origin
 	private static List<String> otherMethods(Failure origin) {
 		Stream<Json> methods = origin.node.recent.stream("methods");
 		if (origin.is("LIMIT")) {
-			return methods.filter((method) -> method.number("inFlight") > 1 && origin.sharesLimitWith(method.text("route")))
+			return methods
+				.filter((method) -> method.number("inFlight") > 1 && origin.sharesLimitWith(method.text("route")))
 				.max(Comparator.comparingLong((method) -> method.number("inFlight")))
 				.stream()
 				.map((method) -> "%s calls of %s are in flight on %s".formatted(method.text("inFlight"),

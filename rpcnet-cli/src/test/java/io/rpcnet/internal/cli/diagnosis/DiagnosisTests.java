@@ -71,12 +71,15 @@ class DiagnosisTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "contracts.a.methods.m.max-concurrent-requests, a.m", "contracts[a].max-concurrent-requests, a.other", "threads, b.m" })
+	@CsvSource({ "contracts.a.methods.m.max-concurrent-requests, a.m", "contracts[a].max-concurrent-requests, a.other",
+			"threads, b.m" })
 	void limitIsExplainedOnlyByTheCallsThatCountTowardsIt(String property, String busiest) {
-		Json rejected = served("a", "LIMIT", "RESOURCE_EXHAUSTED", 0).with("oneWay", Json.of(true)).with("subject", "rpcnet.server.handlers." + property);
+		Json rejected = served("a", "LIMIT", "RESOURCE_EXHAUSTED", 0).with("oneWay", Json.of(true))
+			.with("subject", "rpcnet.server.handlers." + property);
 		Json recent = Json.EMPTY.with("failures", Json.of(List.of(rejected)))
 			.with("methods", Json.of(List.of(inFlight("a.m", 2), inFlight("a.other", 3), inFlight("b.m", 4))));
-		assertThat(of(absent("a", "").with("view", Json.EMPTY.with("recent", recent))).lines()).anyMatch((line) -> line.contains("calls of " + busiest + " are in flight"));
+		assertThat(of(absent("a", "").with("view", Json.EMPTY.with("recent", recent))).lines())
+			.anyMatch((line) -> line.contains("calls of " + busiest + " are in flight"));
 	}
 
 	private static Json inFlight(String route, int calls) {

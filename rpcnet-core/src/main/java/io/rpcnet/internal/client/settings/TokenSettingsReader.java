@@ -197,9 +197,11 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 	// Without a web server, Boot creates both kinds of repositories, otherwise the one
 	// for its kind of web server
 	private ClientCredentialsTokens clientCredentials(String name) {
-		ClientRegistrationRepository blocking = this.beans.getBeanProvider(ClientRegistrationRepository.class).getIfAvailable();
-		ReactiveClientRegistrationRepository reactive = (blocking != null) ? null : this.beans.getBean(ReactiveClientRegistrationRepository.class);
-return new ClientCredentialsTokens(name, blocking, reactive, tokenClient(OAuth2AccessTokenResponseClient.class),
+		ClientRegistrationRepository blocking = this.beans.getBeanProvider(ClientRegistrationRepository.class)
+			.getIfAvailable();
+		ReactiveClientRegistrationRepository reactive = (blocking != null) ? null
+				: this.beans.getBean(ReactiveClientRegistrationRepository.class);
+		return new ClientCredentialsTokens(name, blocking, reactive, tokenClient(OAuth2AccessTokenResponseClient.class),
 				tokenClient(ReactiveOAuth2AccessTokenResponseClient.class));
 	}
 
@@ -209,11 +211,13 @@ return new ClientCredentialsTokens(name, blocking, reactive, tokenClient(OAuth2A
 
 	private <T> @Nullable T tokenClient(Class<?> type) {
 		return this.beans
-			.<T>getBeanProvider(ResolvableType.forClassWithGenerics(type, OAuth2ClientCredentialsGrantRequest.class)).getIfUnique();
+			.<T>getBeanProvider(ResolvableType.forClassWithGenerics(type, OAuth2ClientCredentialsGrantRequest.class))
+			.getIfUnique();
 	}
 
 	private TokenSource provider(String bean, String key) {
-		List<String> names = List.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, RpcTokenProvider.class));
+		List<String> names = List
+			.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, RpcTokenProvider.class));
 		if (!names.contains(bean)) {
 			throw new FailureAnalyzedException(
 					"'%s' is '%s', but no bean of type RpcTokenProvider has that name.".formatted(key, bean),
@@ -223,7 +227,10 @@ return new ClientCredentialsTokens(name, blocking, reactive, tokenClient(OAuth2A
 	}
 
 	private @Nullable TokenSource ofBean(Set<String> named) {
-		List<String> names = OwnBeans.find(this.beans, (context) -> Stream.of(context.getBeanNamesForType(RpcTokenProvider.class)).filter((name) -> !named.contains(name)).toList());
+		List<String> names = OwnBeans.find(this.beans,
+				(context) -> Stream.of(context.getBeanNamesForType(RpcTokenProvider.class))
+					.filter((name) -> !named.contains(name))
+					.toList());
 		if (names.isEmpty()) {
 			return null;
 		}

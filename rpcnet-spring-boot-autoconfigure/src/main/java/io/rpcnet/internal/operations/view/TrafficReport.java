@@ -43,7 +43,8 @@ public record TrafficReport(Supplier<List<ClientConnections>> outgoing, Supplier
 	InFlight inFlight() {
 		RequestLimits limits = this.limits.getIfAvailable();
 		int outgoing = connections().mapToInt(ClientConnections.Connection::inFlight).sum();
-		return (limits != null) ? new InFlight(limits.inFlight().requests(), limits.inFlight().streams(), outgoing) : new InFlight(0, 0, outgoing);
+		return (limits != null) ? new InFlight(limits.inFlight().requests(), limits.inFlight().streams(), outgoing)
+				: new InFlight(0, 0, outgoing);
 	}
 
 	CountedCalls.Calls calls() {

@@ -32,12 +32,16 @@ class TokenFailuresTests {
 
 	@Test
 	void errorWithoutDescriptionIsReportedByItsCode() {
-		assertThat(TokenFailures.ofDecoder(new JwtValidationException("Invalid", List.of(new OAuth2Error("revoked"))), BearerToken.of("token"))).hasMessageContaining("not accepted: revoked.");
+		assertThat(TokenFailures.ofDecoder(new JwtValidationException("Invalid", List.of(new OAuth2Error("revoked"))),
+				BearerToken.of("token")))
+			.hasMessageContaining("not accepted: revoked.");
 	}
 
 	@Test
 	void rejectionByADecoderIsNotBlamedOnTheSignatureAlone() {
-		assertThat(TokenFailures.ofDecoder(new BadJwtException("secret"), BearerToken.of("token"))).hasMessageContaining("decoder has rejected it").hasMessageNotContaining("secret");
+		assertThat(TokenFailures.ofDecoder(new BadJwtException("secret"), BearerToken.of("token")))
+			.hasMessageContaining("decoder has rejected it")
+			.hasMessageNotContaining("secret");
 	}
 
 	@Test

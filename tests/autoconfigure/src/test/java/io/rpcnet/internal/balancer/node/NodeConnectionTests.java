@@ -124,7 +124,8 @@ class NodeConnectionTests {
 				LIFETIME, 1024 * 1024);
 		this.connections = new NodeConnections(new NodeDirectory(this.membership, null),
 				(address, member, fixed, trusted) -> factory.connect(address).doOnNext(this.connected::add),
-				() -> loops, new AtomicInteger()::addAndGet, (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(balancing));
+				() -> loops, new AtomicInteger()::addAndGet, (label) -> NodeMonitor.NONE,
+				SelectionRules.unrestricted(balancing));
 		this.remote = remote(SOON);
 		this.hasty = remote(HASTE);
 	}
