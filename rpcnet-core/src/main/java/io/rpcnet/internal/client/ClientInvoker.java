@@ -2,7 +2,7 @@ package io.rpcnet.internal.client;
 
 import java.lang.reflect.Proxy;
 import java.util.Optional;
-import java.util.Set;
+import java.util.stream.Stream;
 
 import io.micrometer.context.ContextSnapshot;
 import io.rsocket.RSocketErrorException;
@@ -173,11 +173,15 @@ public final class ClientInvoker {
 	 * web servers log only the innermost exception.
 	 */
 	private static void showCaller(RpcException failure) {
-		StackTraceElement[] caller = StackWalker
-			.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE, StackWalker.Option.SHOW_REFLECT_FRAMES))
-			.walk((frames) -> frames.dropWhile((frame) -> !Proxy.isProxyClass(frame.getDeclaringClass()))
-				.map(StackWalker.StackFrame::toStackTraceElement)
-				.toArray(StackTraceElement[]::new));
+		String proxy = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+			.walk((frames) -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+				.filter(Proxy::isProxyClass)
+				.findFirst())
+			.map(Class::getName)
+			.orElse(null);
+		StackTraceElement[] caller = Stream.of(new Throwable().getStackTrace())
+			.dropWhile((frame) -> !frame.getClassName().equals(proxy))
+			.toArray(StackTraceElement[]::new);
 		if (caller.length == 0) {
 			return;
 		}
