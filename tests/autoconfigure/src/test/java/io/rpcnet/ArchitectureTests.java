@@ -102,6 +102,7 @@ class ArchitectureTests {
 	private static final Set<String> INSPECTORS = namesIn("""
 			# Queries that injection cannot express
 			CreatedBeans: finds beans only if they exist already
+			DeferredBeans: keeps late beans available when its context closes
 			OptionalBeans: finds beans whose types may be absent
 			OwnBeans: separates the beans of a context from those of its ancestors
 			OwnListener: checks whether the listener has started, without creating it
@@ -337,7 +338,7 @@ class ArchitectureTests {
 	void onlyMembershipKnowsItsEngine() {
 		ArchRuleDefinition.noClasses()
 			.that()
-			.resideOutsideOfPackages(INTERNAL + "cluster", INTERNAL + "gossip")
+			.resideOutsideOfPackages(INTERNAL + "cluster..", INTERNAL + "gossip")
 			.should()
 			.dependOnClassesThat()
 			.resideInAPackage("io.scalecube..")

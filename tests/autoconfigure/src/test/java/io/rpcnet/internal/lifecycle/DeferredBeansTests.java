@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class DeferredBeansTests {
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.withGossip().properties("rpcnet.client.wait-for-worker=0s");
+	private final NodesExtension nodes = NodesExtension.withGossip().properties("rpcnet.client.wait-for-worker=1ms");
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
