@@ -36,7 +36,7 @@ import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.client.context.LoggedSubscriber;
-import io.rpcnet.internal.client.context.StageContext;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.context.CallLocalAccessor;
 import io.rpcnet.internal.thread.RpcScheduler;
 
@@ -134,7 +134,7 @@ public final class BroadcastWait {
 
 	private <R> Flux<R> callLater(String contract, Mono<List<Node>> nodes, Function<List<Node>, Flux<R>> calls,
 			ContextView reactor) {
-		StageContext context = StageContext.ofCall(this.tracer, reactor);
+		CallerScope context = CallerScope.ofCall(this.tracer, reactor);
 		Scheduler scheduler = Schedulers.isInNonBlockingThread() ? RpcScheduler.CALLS.get() : FutureThreads.scheduler();
 		Flux<R> results = nodes.publishOn(scheduler)
 			.doOnNext((found) -> warnOfInterceptors(contract))

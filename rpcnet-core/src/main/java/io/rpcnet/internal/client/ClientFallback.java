@@ -25,7 +25,7 @@ import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.SpreadHandles;
 import io.rpcnet.internal.client.context.FutureThreads;
-import io.rpcnet.internal.client.context.StageContext;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.codec.UnwritableValueException;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
@@ -136,7 +136,7 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 	 */
 	private Function<Throwable, Flux<Object>> inContextOfCall(ClientMethod method, @Nullable Object[] arguments,
 			ContextView reactor) {
-		StageContext context = StageContext.ofCall(method.tracer(), reactor);
+		CallerScope context = CallerScope.ofCall(method.tracer(), reactor);
 		Scheduler delivery = (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? FutureThreads.scheduler() : RpcScheduler.CALLS.get();
 		return (failure) -> context.defer(() -> results(method, arguments, failure), delivery);

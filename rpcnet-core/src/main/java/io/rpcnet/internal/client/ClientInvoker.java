@@ -20,7 +20,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.cbor.Defaults;
 import io.rpcnet.internal.client.context.ContextualFuture;
-import io.rpcnet.internal.client.context.StageContext;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.TokenRelay;
@@ -44,7 +44,7 @@ public final class ClientInvoker {
 	@SuppressWarnings("try")
 	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable ClientFallback fallback) throws Throwable {
-		try (ContextSnapshot.Scope hidden = StageContext.hideFromOtherCallers()) {
+		try (ContextSnapshot.Scope hidden = CallerScope.hideFromOtherCallers()) {
 			ResultStyle style = method.contractMethod().result().style();
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
 				checkThread(method, ClientCall.given(method, arguments));

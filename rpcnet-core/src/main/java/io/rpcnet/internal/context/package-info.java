@@ -44,10 +44,10 @@
  * receives it therefore does not inherit the context of the call. The classes are in
  * {@code client.context}:
  * <ul>
- * <li>{@code ContextualFuture} runs each stage in the {@code StageContext} in which that
+ * <li>{@code ContextualFuture} runs each stage in the {@code CallerScope} in which that
  * stage was attached. {@code FutureThreads} completes the future, so that stages may
  * block.</li>
- * <li>A fallback, and a broadcast that has waited, run in the {@code StageContext} of
+ * <li>A fallback, and a broadcast that has waited, run in the {@code CallerScope} of
  * their subscription.</li>
  * <li>{@code LoggedSubscriber} gives a handler's subscriber only the MDC keys.</li>
  * <li>{@code ContextWarnings} reports calls that probably get the wrong context.</li>

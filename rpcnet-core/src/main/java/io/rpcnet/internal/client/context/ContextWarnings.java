@@ -41,7 +41,7 @@ public final class ContextWarnings {
 	/** The classes that give a thread the context of the code that they call. */
 	private static final Pattern OWNING = Pattern
 		.compile("(io\\.rpcnet\\.internal\\.server\\.|%s|reactor\\..*RestoringThreadLocals).*"
-			.formatted(Pattern.quote(StageContext.class.getName())));
+			.formatted(Pattern.quote(CallerScope.class.getName())));
 
 	/**
 	 * A stack walk takes microseconds, and the other check adds an operator. So only this
@@ -69,7 +69,7 @@ public final class ContextWarnings {
 	}
 
 	private static boolean isCheck(String className) {
-		return className.equals(ContextWarnings.class.getName()) || className.equals(StageContext.class.getName());
+		return className.equals(ContextWarnings.class.getName()) || className.equals(CallerScope.class.getName());
 	}
 
 	/**

@@ -57,8 +57,8 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 		return future;
 	}
 
-	private StageContext context() {
-		return StageContext.capture(this.tracer);
+	private CallerScope context() {
+		return CallerScope.capture(this.tracer);
 	}
 
 	/**

@@ -1,6 +1,6 @@
 /**
  * Gives the code that receives the result of an outgoing call its context. Start with
- * {@link StageContext}. {@link io.rpcnet.internal.context} describes the whole mechanism.
+ * {@link CallerScope}. {@link io.rpcnet.internal.context} describes the whole mechanism.
  */
 @NullMarked
 package io.rpcnet.internal.client.context;

@@ -33,7 +33,7 @@ import io.rpcnet.internal.call.CallTracer;
  * @param handled the call that the thread was handling, or null
  */
 @NullUnmarked
-public record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nullable RpcContext handled) {
+public record CallerScope(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nullable RpcContext handled) {
 
 	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().clearMissing(true).build();
 
@@ -41,10 +41,10 @@ public record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trac
 	private static final List<String> ADAPTERS = List.of("reactor.core.", "kotlinx.coroutines.", "io.reactivex.",
 			"io.smallrye.mutiny.");
 
-	private static final StageContext NONE = new StageContext(snapshots.captureFrom(Context.empty()), null, null);
+	private static final CallerScope NONE = new CallerScope(snapshots.captureFrom(Context.empty()), null, null);
 
 	/** The context of the stage that the thread is running. */
-	private static final ThreadLocal<StageContext> running = new ThreadLocal<>();
+	private static final ThreadLocal<CallerScope> running = new ThreadLocal<>();
 
 	/**
 	 * Hide the context of the running stage if that has completed another future or a
@@ -60,19 +60,19 @@ public record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trac
 	/**
 	 * Return the thread-locals from which a subscriber's call takes its token and values.
 	 */
-	public static StageContext ofCall(@Nullable CallTracer tracer, ContextView reactor) {
+	public static CallerScope ofCall(@Nullable CallTracer tracer, ContextView reactor) {
 		RpcContext handled = RpcContext.handled(reactor);
 		return (handled == null || handled == RpcContext.handled()) ? capture(tracer)
-				: new StageContext(snapshots.captureFrom(reactor), null, handled);
+				: new CallerScope(snapshots.captureFrom(reactor), null, handled);
 	}
 
-	static StageContext capture(@Nullable CallTracer tracer) {
-		return new StageContext(snapshots.captureAll(), (tracer != null) ? tracer.unobserved() : null,
+	static CallerScope capture(@Nullable CallTracer tracer) {
+		return new CallerScope(snapshots.captureAll(), (tracer != null) ? tracer.unobserved() : null,
 				RpcContext.handled());
 	}
 
 	<A, B, R> BiFunction<A, B, R> biFunction(BiFunction<A, B, R> stage) {
-		StageContext context = of(stage);
+		CallerScope context = of(stage);
 		return (first, second) -> context.get(() -> stage.apply(first, second));
 	}
 
@@ -82,7 +82,7 @@ public record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trac
 	}
 
 	<A, B> BiConsumer<A, B> biConsumer(BiConsumer<A, B> stage) {
-		StageContext context = of(stage);
+		CallerScope context = of(stage);
 		return (first, second) -> context.run(() -> stage.accept(first, second));
 	}
 
@@ -105,7 +105,7 @@ public record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trac
 	}
 
 	// A cached Mono, for example, gives the result to the subscribers of other callers
-	private StageContext of(Object stage) {
+	private CallerScope of(Object stage) {
 		return ADAPTERS.stream().anyMatch(stage.getClass().getName()::startsWith) ? NONE : this;
 	}
 
@@ -118,7 +118,7 @@ public record StageContext(ContextSnapshot threadLocals, @Nullable CallSpan trac
 
 	@SuppressWarnings("try")
 	private <R> R get(Supplier<R> stage) {
-		StageContext outer = running.get();
+		CallerScope outer = running.get();
 		running.set(this);
 		RpcContext other = RpcContext.handled();
 		try (RpcContext.Scope mdc = (other != null && other != this.handled) ? CallLabels.hideMdc()
