@@ -64,6 +64,11 @@ final class CallThread implements RpcContext.Scope {
 		return handled != null && handled.incoming() == call;
 	}
 
+	/** Return whether the innermost scope of the thread is that of another call. */
+	boolean isInOtherThan(RpcContext call) {
+		return this.entered != null && this.entered != call;
+	}
+
 	/**
 	 * Replace the current context, and the MDC keys with it.
 	 * @param context the context, or null for none

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 /**
@@ -77,6 +78,48 @@ public final class InternalRpcContext {
 	 */
 	public static @Nullable RpcContext writtenCaller(ContextView reactor) {
 		return RpcContext.written(reactor);
+	}
+
+	/**
+	 * Write a caller as {@link RpcContext#putInto} does, but without its options.
+	 * @param caller the context of an incoming call, or a captured context
+	 * @param reactor the Reactor context
+	 * @return the Reactor context with the caller
+	 */
+	public static Context writeCaller(RpcContext caller, Context reactor) {
+		return caller.writeAsCaller(reactor);
+	}
+
+	/**
+	 * Return options that make calls on behalf of a caller.
+	 * @param options any context; returned unchanged if it is a caller itself
+	 * @param caller the context of an incoming call, a captured context, or null
+	 * @return the combined context
+	 */
+	public static RpcContext within(RpcContext options, @Nullable RpcContext caller) {
+		return options.within(caller);
+	}
+
+	/**
+	 * Return whether two contexts belong to the same incoming call, or both to none.
+	 * @param one any context, or null
+	 * @param other any context, or null
+	 * @return whether the calls are the same
+	 */
+	public static boolean areOfSameCall(@Nullable RpcContext one, @Nullable RpcContext other) {
+		RpcContext first = handled(one);
+		RpcContext second = handled(other);
+		return (first != null && second != null) ? first.incoming() == second.incoming() : first == second;
+	}
+
+	/**
+	 * Return whether this thread is in the scope of another call, from {@link #enter}.
+	 * @param call the context of an incoming call
+	 * @return whether another call has set the values of this thread
+	 */
+	public static boolean hasEnteredOtherThan(RpcContext call) {
+		CallThread thread = CallThread.find();
+		return thread != null && thread.isInOtherThan(call.incoming());
 	}
 
 	/**

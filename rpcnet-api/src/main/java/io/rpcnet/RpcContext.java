@@ -253,7 +253,11 @@ public final class RpcContext {
 	 */
 	public Context putInto(Context context) {
 		Context added = context.put(RpcContext.class, this);
-		return (caller(this) == this) ? added.put(HANDLED, this) : added;
+		return (caller(this) == this) ? writeAsCaller(added) : added;
+	}
+
+	Context writeAsCaller(Context context) {
+		return context.put(HANDLED, this);
 	}
 
 	/**

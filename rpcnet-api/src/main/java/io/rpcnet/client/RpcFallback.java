@@ -27,9 +27,10 @@ package io.rpcnet.client;
  * call may have been executed. The logger of this interface warns about the cause, at
  * most every ten seconds for each contract.
  * <p>
- * A fallback has the token, the trace and any deadline of its caller. It may block only
- * for a blocking or future method. The caller receives any exception that it throws, and
- * {@code @Cacheable} on the contract also caches its results.
+ * A fallback has the user, the call-local values, the trace and any deadline of the
+ * {@linkplain RelayFrom caller} of the failed call. It may block only for a blocking or
+ * future method. The caller receives any exception that it throws, and {@code @Cacheable}
+ * on the contract also caches its results.
  *
  * @param <T> the contract
  * @since 0.1.0

@@ -17,7 +17,6 @@ import io.rpcnet.internal.client.ClientCall;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.SpringSecurityContexts;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -70,7 +69,7 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 	public void accept(Collection<ClientMethod> methods) {
 		String relayed = findFirst(methods.stream()
 			.filter((method) -> !method.callers().isExplicit())
-			.filter((method) -> method.tokens() instanceof TokenRelay || method.callers().sendsValues())
+			.filter(ClientMethod::sendsCaller)
 			.map(ClientMethod::contractMethod), false);
 		if (relayed != null && securityPresent && SpringSecurityContexts.areInherited()
 				&& !this.warned.getAndSet(true)) {

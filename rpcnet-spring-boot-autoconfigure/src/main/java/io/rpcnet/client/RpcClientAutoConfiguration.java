@@ -45,6 +45,7 @@ import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.injection.AdvisedClients;
 import io.rpcnet.internal.injection.FallbackBeans;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
@@ -114,6 +115,7 @@ public final class RpcClientAutoConfiguration {
 				interceptors.orderedStream().toList(), CallObservers.monitor(beans), CallObservers.tracer(beans),
 				runtime.tokens().get(), regions.getIfAvailable(),
 				(contract) -> FallbackBeans.find(contract, beans, fallbacks), StartupWarnings.of(warnings));
+		beans.addBeanPostProcessor(new AdvisedClients(StartupWarnings.of(warnings)));
 		Readiness readiness = new Readiness(factory,
 				new RelayCheck(routes, application instanceof ReactiveWebApplicationContext));
 		application.addApplicationListener(readiness);

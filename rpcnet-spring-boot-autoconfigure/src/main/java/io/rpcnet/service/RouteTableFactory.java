@@ -9,6 +9,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.util.ClassUtils;
@@ -19,6 +20,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.export.CallerCacheKeys;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.HealthService;
@@ -68,6 +70,7 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
 			CommittedErrors.check(routes, beans.getBeanProvider(TransactionAttributeSource.class));
 		}
+		checkCacheKeys(routes, beans);
 		addBuiltInServices(routes, beans);
 		beans.getBeanProvider(AccessRules.class).ifAvailable(routes::protect);
 		new ArgumentChecksFactory(beans).install(routes, properties);
@@ -84,6 +87,14 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 			.forEach((contract) -> ControllerFeatures.checkFileSize(contract,
 					(name) -> Binder.get(this.application.getEnvironment()).bind(name, DataSize.class).orElse(null),
 					server.maxPayloadSize()));
+	}
+
+	private static void checkCacheKeys(RouteTable routes, BeanFactory beans) {
+		for (CacheAspectSupport caching : beans.getBeanProvider(CacheAspectSupport.class)) {
+			routes.contracts()
+				.forEach(
+						(contract) -> CallerCacheKeys.check(contract.methods(), routes.serviceType(contract), caching));
+		}
 	}
 
 	private void configureHandlers(RouteTable routes, HandlerProperties properties, boolean virtual) {

@@ -21,6 +21,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.context.ThreadScope;
 
 /**
  * Converts between Kotlin's coroutines and Reactor. This is the only class that refers to
@@ -108,8 +109,9 @@ public final class Coroutines {
 	}
 
 	/**
-	 * Enters the scope of the incoming call on each thread that resumes its coroutine.
-	 * Spring's element would leave those values of the thread that the call lacks.
+	 * Enters the scope of a fallback or an incoming call on each thread that resumes its
+	 * coroutine. Spring's element would leave those values of the thread that the call
+	 * lacks.
 	 */
 	private static final class CallElement extends AbstractCoroutineContextElement
 			implements ThreadContextElement<RpcContext.@Nullable Scope> {
@@ -124,6 +126,9 @@ public final class Coroutines {
 		@Override
 		public RpcContext.@Nullable Scope updateThreadContext(CoroutineContext context) {
 			ReactorContext reactor = context.get(ReactorContext.Key);
+			if (reactor != null && reactor.getContext().hasKey(ThreadScope.class)) {
+				return reactor.getContext().get(ThreadScope.class).enter();
+			}
 			RpcContext handled = (reactor != null) ? RpcContext.handled(reactor.getContext()) : null;
 			IncomingCall call = (handled != null) ? InternalRpcContext.call(handled) : null;
 			return (call != null) ? call.enterQuietly() : null;

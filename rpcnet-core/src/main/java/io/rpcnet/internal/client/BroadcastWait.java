@@ -2,8 +2,6 @@ package io.rpcnet.internal.client;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -16,16 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.publisher.Signal;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
-import reactor.util.context.Context;
-import reactor.util.context.ContextView;
 
-import io.rpcnet.InternalRpcContext;
-import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -34,10 +29,11 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.BroadcastNodes;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.client.context.LoggedSubscriber;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.context.CallLocalAccessor;
+import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -71,20 +67,25 @@ public final class BroadcastWait {
 	 * Make calls as soon as their nodes are known.
 	 * @param calls makes the calls
 	 */
-	public <R> Flux<R> call(BroadcastNodes nodes, Function<List<Node>, Flux<R>> calls) {
+	public <R> Flux<R> call(BroadcastNodes nodes, CallerSource callers, Function<List<Node>, Flux<R>> calls) {
 		return Flux.deferContextual((reactor) -> {
+			CallerScope scope = CallerScope.of(callers, null, reactor, this.tracer);
 			BroadcastNodes.Search search = nodes.search();
 			CompletableFuture<@Nullable Signal<List<Node>>> pending = withDeadline(nodes.contract(), search.nodes(),
-					reactor)
+					scope.caller())
 				.materialize()
 				.toFuture();
 			// The subscriber can cancel while its thread waits, as timeout() does
 			return Mono.fromSupplier(() -> pending.isDone() || waitOnThisThread(pending, search.outage()))
 				.doOnCancel(() -> pending.cancel(false))
 				.filter((done) -> !pending.isCancelled())
-				.flatMapMany((done) -> done
-						? Mono.justOrEmpty(pending.join()).<List<Node>>dematerialize().flatMapMany(calls)
-						: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, reactor));
+				.flatMapMany(
+						(done) -> done
+								? Mono.justOrEmpty(pending.join())
+									.<List<Node>>dematerialize()
+									.flatMapMany((found) -> withCaller(
+											scope.around(Flux.defer(() -> calls.apply(found))), scope))
+								: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, scope));
 		});
 	}
 
@@ -133,22 +134,20 @@ public final class BroadcastWait {
 	}
 
 	private <R> Flux<R> callLater(String contract, Mono<List<Node>> nodes, Function<List<Node>, Flux<R>> calls,
-			ContextView reactor) {
-		CallerScope context = CallerScope.ofCall(this.tracer, reactor);
+			CallerScope scope) {
 		Scheduler scheduler = Schedulers.isInNonBlockingThread() ? RpcScheduler.CALLS.get() : FutureThreads.scheduler();
 		Flux<R> results = nodes.publishOn(scheduler)
 			.doOnNext((found) -> warnOfInterceptors(contract))
-			.flatMapMany((found) -> context.defer(() -> calls.apply(found), scheduler));
-		RpcContext handled = context.handled();
-		return (handled != null) ? withMdc(results.contextWrite(changedValues(handled)), handled) : results;
+			.flatMapMany((found) -> scope.defer(() -> withCaller(calls.apply(found), scope), scheduler));
+		RpcContext handled = scope.caller().handled();
+		return (handled != null) ? withMdc(results, handled) : results;
 	}
 
 	// The method and its timeout are unknown until the function of the broadcast has run
-	private static Mono<List<Node>> withDeadline(String contract, Mono<List<Node>> nodes, ContextView reactor) {
-		boolean reactive = reactor.hasKey(RpcContext.class);
-		RpcContext ambient = reactive ? RpcContext.from(reactor) : RpcContext.current();
-		RpcContext handled = reactive ? RpcContext.handled(reactor) : RpcContext.handled();
-		Duration limit = CallDeadline.earlier((ambient != null) ? ambient.remaining() : null,
+	private static Mono<List<Node>> withDeadline(String contract, Mono<List<Node>> nodes, ResolvedCaller caller) {
+		RpcContext options = caller.options();
+		RpcContext handled = caller.handled();
+		Duration limit = CallDeadline.earlier((options != null) ? options.remaining() : null,
 				(handled != null) ? handled.remaining() : null);
 		if (limit == null) {
 			return nodes;
@@ -167,12 +166,11 @@ public final class BroadcastWait {
 		}
 	}
 
-	// Outside of its handler, a call would send the values that the handler has received
-	private static ContextView changedValues(RpcContext handled) {
-		Map<RpcCallLocal<?>, Object> values = CallLocalAccessor.ofThread();
-		boolean changed = InternalRpcContext.isEntered(handled)
-				&& !Objects.equals(values, CallLocalAccessor.of(InternalRpcContext.values(handled)));
-		return changed ? Context.of(RpcCallLocal.class, (values != null) ? values : Map.of()) : Context.empty();
+	// Automatic propagation hides the thread's caller from calls
+	private static <R> Flux<R> withCaller(Flux<R> calls, CallerScope scope) {
+		boolean hidden = Hooks.isAutomaticContextPropagationEnabled()
+				&& scope.caller().origin() == ResolvedCaller.Origin.THREAD;
+		return hidden ? calls : calls.contextWrite(scope::putInto);
 	}
 
 	private static <R> Flux<R> withMdc(Flux<R> results, RpcContext handled) {

@@ -26,11 +26,13 @@ import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.LoggedSubscriber;
 import io.rpcnet.internal.client.settings.RetryPolicy;
+import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CallToken;
-import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -66,8 +68,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private ClientCall(ClientMethod method, ClientMethod.Policy policy, @Nullable Object[] arguments, String requestId,
 			Map<String, String> tags, Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
-			@Nullable ClientCall original, @Nullable RpcContext handled, @Nullable CallToken tokens) {
-		super(method, requestId, original, handled);
+			@Nullable ClientCall original, ResolvedCaller caller, @Nullable CallToken tokens) {
+		super(method, requestId, original, caller);
 		this.arguments = arguments;
 		this.tags = tags;
 		this.metadata = metadata;
@@ -80,33 +82,32 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/**
 	 * Create a call. Nothing is sent yet.
+	 * @param scope has the caller if that is resolved already
 	 * @param reactor the context of the subscriber
 	 */
-	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback,
-			ContextView reactor) {
-		boolean reactive = reactor.hasKey(RpcContext.class);
-		RpcContext ambient = reactive ? RpcContext.from(reactor) : RpcContext.current();
-		RpcContext handled = reactive ? RpcContext.handled(reactor) : (ambient != null) ? RpcContext.handled() : null;
-		RpcContext given = given(method, arguments);
-		RpcContext own = (ambient == handled) ? null : ambient;
-		CallerSource callers = method.callers();
-		if (callers.isNamedBy(given)) {
-			// The thread may handle another call
-			handled = InternalRpcContext.handled(given);
-		}
-		String route = method.contractMethod().route();
-		RpcContext caller = callers.named(given, reactor);
+	static ClientCall of(Invocation invocation, @Nullable CallerScope scope, ContextView reactor) {
+		ClientMethod method = invocation.method();
+		@Nullable Object[] arguments = invocation.arguments();
+		RpcContext given = method.contextArgument(arguments);
+		ResolvedCaller caller = (scope != null) ? scope.caller()
+				: method.callers().resolve(given, reactor, method.sendsCaller());
 		TokenSource tokens = method.tokens();
-		CallToken token = (tokens != null) ? callers.token(route, tokens, caller, reactor) : null;
-		RpcContext chosen = callers.withValues(route, caller, (given != null) ? given : own, reactor);
+		CallToken token = (tokens != null) ? tokens.of(caller, reactor) : null;
+		ThreadCallerCheck check = invocation.check();
+		if (check != null) {
+			check.check(method, caller, token);
+		}
+		RpcContext handled = caller.handled();
+		RpcContext chosen = method.callers().withValues(caller, (given != null) ? given : caller.options());
 		ClientMethod.Policy policy = method.policy().get();
 		Map<String, String> tags = (chosen != null && !chosen.tags().isEmpty()) ? chosen.tags()
 				: policy.settings().tags();
 		ClientCall call = new ClientCall(method, policy, arguments, requestId(chosen, handled), tags,
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
 				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
-				handled, token);
-		call.files = method.codec().hasFileArguments() ? new FileArguments(method, arguments, fallback) : null;
+				caller, token);
+		call.files = method.codec().hasFileArguments() ? new FileArguments(method, arguments, invocation.fallback())
+				: null;
 		return call;
 	}
 
@@ -114,16 +115,10 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	public static ClientCall of(ClientMethod method, @Nullable Object[] arguments, ForwardedRequest request) {
 		CallMetadata received = request.metadata();
 		ClientCall call = new ClientCall(method, method.policy().get(), arguments, received.requestId(),
-				received.tags(), request.entries(), null, CallDeadline.of(received), null, null,
+				received.tags(), request.entries(), null, CallDeadline.of(received), null, ResolvedCaller.ANONYMOUS,
 				CallToken.of(request.token()));
 		call.forwarded = request;
 		return call;
-	}
-
-	/** Return the context argument of a call, or null. */
-	static @Nullable RpcContext given(ClientMethod method, @Nullable Object[] arguments) {
-		int position = method.contractMethod().contextPosition();
-		return (position >= 0) ? (RpcContext) arguments[position] : null;
 	}
 
 	private static String requestId(@Nullable RpcContext chosen, @Nullable RpcContext handled) {
@@ -137,7 +132,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	ClientCall with(RpcContext context) {
 		return new ClientCall(clientMethod(), this.policy, this.arguments,
 				(context.requestId() != null) ? context.requestId() : requestId(), context.tags(), context.metadata(),
-				context.affinity(), this.deadline.with(context), this, this.handled, this.tokens);
+				context.affinity(), this.deadline.with(context), this, this.caller, this.tokens);
 	}
 
 	@Override
@@ -157,7 +152,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	@Override
 	public @Nullable CallLabels handler() {
-		return (this.handled != null) ? InternalRpcContext.labels(this.handled) : null;
+		RpcContext handled = this.caller.handled();
+		return (handled != null) ? InternalRpcContext.labels(handled) : null;
 	}
 
 	@Override
@@ -165,19 +161,23 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return ClientFailures.classify(this, status, cause);
 	}
 
-	// The trace and its baggage follow a named caller, as its token does
+	// The trace and its baggage follow the caller, as its token does
 	@Override
 	ContextView traced(CallTracer tracer, ContextView reactor) {
-		CallerSource callers = clientMethod().callers();
-		RpcContext given = given(clientMethod(), this.arguments);
-		RpcContext named = (callers.isNamedBy(given) || reactor.hasKey(CallSpan.class)) ? given
-				: RpcContext.from(reactor);
-		if (named == null || !callers.isNamedBy(named)
-				|| (this.handled != null && InternalRpcContext.isEntered(this.handled))) {
+		RpcContext context = this.caller.context();
+		RpcContext handled = this.caller.handled();
+		if (context == null || (handled != null && InternalRpcContext.isEntered(handled))) {
 			return reactor;
 		}
-		IncomingCall incoming = (this.handled != null) ? InternalRpcContext.call(this.handled) : null;
-		return tracer.parentOf((incoming != null) ? incoming.trace() : InternalRpcContext.values(named), reactor);
+		// A task of the caller may have started its own trace
+		if (!this.caller.isPassedOn(reactor) && ThreadLocals.hasObservation(reactor)) {
+			return reactor;
+		}
+		IncomingCall incoming = incoming();
+		ContextView own = (incoming != null) ? incoming.trace() : InternalRpcContext.values(context);
+		CallSpan found = reactor.getOrDefault(CallSpan.class, null);
+		return (found != null && found == own.<CallSpan>getOrDefault(CallSpan.class, null)) ? reactor
+				: tracer.parentOf(own, reactor);
 	}
 
 	/** Return the trace header of requests, or null if the call is not traced. */
@@ -324,7 +324,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	 * subscriber also sets the handler's MDC keys.
 	 */
 	CoreSubscriber<? super Object> receiver(CoreSubscriber<? super Object> actual) {
-		return (this.handled != null) ? new LoggedSubscriber<>(actual, this.handled) : actual;
+		RpcContext handled = this.caller.handled();
+		return (handled != null) ? new LoggedSubscriber<>(actual, handled) : actual;
 	}
 
 }

@@ -4,7 +4,6 @@ import java.lang.reflect.Proxy;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import io.micrometer.context.ContextSnapshot;
 import io.rsocket.RSocketErrorException;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
@@ -19,8 +18,8 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.cbor.Defaults;
-import io.rpcnet.internal.client.context.ContextualFuture;
 import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.client.context.ContextualFuture;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.TokenRelay;
@@ -44,13 +43,12 @@ public final class ClientInvoker {
 	@SuppressWarnings("try")
 	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable ClientFallback fallback) throws Throwable {
-		try (ContextSnapshot.Scope hidden = CallerScope.hideFromOtherCallers()) {
+		try (RpcContext.Scope hidden = CallerScope.hideFromOtherCallers()) {
 			ResultStyle style = method.contractMethod().result().style();
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
-				checkThread(method, ClientCall.given(method, arguments));
+				checkThread(method, method.contextArgument(arguments));
 			}
-			return call(method, arguments,
-					(fallback != null && method.selector().hasChoice()) ? fallback.forCall(method, arguments) : null);
+			return call(new Invocation(method, arguments), method.selector().hasChoice() ? fallback : null);
 		}
 	}
 
@@ -65,23 +63,23 @@ public final class ClientInvoker {
 		method.warnings().checkShared(method.contractMethod().route());
 	}
 
-	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments,
-			@Nullable ClientFallback fallback) throws Throwable {
+	private static @Nullable Object call(Invocation invocation, @Nullable ClientFallback fallback) throws Throwable {
+		ClientMethod method = invocation.method();
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
-			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING)
-					? suspend(method, arguments, fallback) : await(method, arguments, fallback);
+			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(invocation, fallback)
+					: await(invocation, fallback);
 		}
 		String route = method.contractMethod().route();
-		boolean named = method.callers().isNamedBy(ClientCall.given(method, arguments));
+		boolean named = method.callers().isNamedBy(method.contextArgument(invocation.arguments()));
 		if (method.contractMethod().result().many()) {
-			Flux<Object> remote = ClientMethodFlux.of(method, arguments, fallback);
-			Flux<Object> items = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
+			Flux<Object> items = (fallback != null) ? FallbackCall.many(fallback, invocation)
+					: ClientMethodFlux.of(invocation);
 			Flux<Object> results = hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode)
 					: items;
 			return adapter.fromPublisher(named ? results : method.warnings().checkHidden(route, results));
 		}
-		Mono<Object> result = single(method, arguments, fallback);
+		Mono<Object> result = single(invocation, fallback);
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? ContextualFuture.of(withCallersContext(result), method.tracer())
 				: adapter.fromPublisher(named ? result : method.warnings().checkHidden(route, result));
@@ -98,32 +96,32 @@ public final class ClientInvoker {
 		return !method.contractMethod().errors().isEmpty() && method.selector().hasChoice();
 	}
 
-	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments,
-			@Nullable ClientFallback fallback) {
+	private static @Nullable Object suspend(Invocation invocation, @Nullable ClientFallback fallback) {
+		ClientMethod method = invocation.method();
+		@Nullable Object[] arguments = invocation.arguments();
 		Object continuation = arguments[arguments.length - 1];
-		Mono<Object> result = single(method, arguments, fallback);
+		Mono<Object> result = single(invocation, fallback);
 		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)
 				: Coroutines.awaitCompletion(result, continuation);
 	}
 
-	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments,
-			@Nullable ClientFallback fallback) {
-		Mono<Object> remote = remote(method, arguments, fallback);
-		Mono<Object> result = (fallback != null) ? fallback.apply(method, arguments, remote) : remote;
+	private static Mono<Object> single(Invocation invocation, @Nullable ClientFallback fallback) {
+		ClientMethod method = invocation.method();
+		Mono<Object> result = (fallback != null) ? FallbackCall.single(fallback, invocation, ClientInvoker::remote)
+				: remote(invocation);
 		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
 	}
 
-	private static Mono<Object> remote(ClientMethod method, @Nullable Object[] arguments,
-			@Nullable ClientFallback fallback) {
+	private static Mono<Object> remote(Invocation invocation) {
+		ClientMethod method = invocation.method();
 		Mono<Object> result = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
-				? ClientMethodFlux.of(method, arguments, fallback).next()
-				: ClientMethodMono.of(method, arguments, fallback);
+				? ClientMethodFlux.of(invocation).next() : ClientMethodMono.of(invocation);
 		return method.contractMethod().result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
 	}
 
-	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments,
-			@Nullable ClientFallback fallback) throws Throwable {
+	private static @Nullable Object await(Invocation invocation, @Nullable ClientFallback fallback) throws Throwable {
+		ClientMethod method = invocation.method();
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "
@@ -131,15 +129,16 @@ public final class ClientInvoker {
 							+ "If the caller has @RpcNonBlocking, you can also remove that annotation.")
 						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
 		}
+		FallbackCall call = (fallback != null) ? FallbackCall.blocking(fallback, invocation) : null;
 		try {
-			Object value = block(method, remote(method, arguments, fallback));
+			Object value = block(method, remote((call != null) ? invocation.with(call) : invocation));
 			return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
 		}
 		catch (RuntimeException ex) {
-			if (fallback == null || !fallback.appliesTo(ex)) {
+			if (call == null || !call.appliesTo(ex)) {
 				throw ex;
 			}
-			return fallback.invoke(method, arguments, Exceptions.unwrap(ex));
+			return call.respondNow(Exceptions.unwrap(ex));
 		}
 	}
 

@@ -4,12 +4,15 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.ContextWarnings;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.MethodCodec;
@@ -67,6 +70,22 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	boolean withholdsToken(@Nullable List<String> names) {
 		boolean common = (this.tokens != null) ? this.tokens instanceof TokenRelay : this.ownToken != null;
 		return common && this.selector.workers().withholdsToken(names);
+	}
+
+	/** Return whether calls send the token or the call-local values of their caller. */
+	public boolean sendsCaller() {
+		return this.tokens instanceof TokenRelay || this.callers.sendsValues();
+	}
+
+	/** Return the context argument of a call, or null. */
+	@Nullable RpcContext contextArgument(@Nullable Object[] arguments) {
+		int position = this.contractMethod.contextPosition();
+		return (position >= 0) ? (RpcContext) arguments[position] : null;
+	}
+
+	/** Resolve the caller of a subscription, together with its thread-locals. */
+	public CallerScope scope(@Nullable Object[] arguments, ContextView reactor) {
+		return CallerScope.of(this.callers, contextArgument(arguments), reactor, this.tracer);
 	}
 
 	public ClientMethod with(Supplier<Policy> policy) {

@@ -1,29 +1,24 @@
 package io.rpcnet.internal.client;
 
-import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
+
+import io.rpcnet.internal.client.context.CallerScope;
 
 /**
  * The return value of a client method with many results. Each subscription makes a call.
  */
 final class ClientMethodFlux extends Flux<Object> {
 
-	private final ClientMethod method;
+	private final Invocation invocation;
 
-	private final @Nullable Object[] arguments;
-
-	private final @Nullable ClientFallback fallback;
-
-	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
-		this.method = method;
-		this.arguments = arguments;
-		this.fallback = fallback;
+	private ClientMethodFlux(Invocation invocation) {
+		this.invocation = invocation;
 	}
 
-	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
-		return onAssembly(new ClientMethodFlux(method, arguments, fallback));
+	static Flux<Object> of(Invocation invocation) {
+		return onAssembly(new ClientMethodFlux(invocation));
 	}
 
 	@Override
@@ -31,9 +26,10 @@ final class ClientMethodFlux extends Flux<Object> {
 		ClientCall call;
 		Flux<Object> results;
 		try {
-			call = ClientCall.of(this.method, this.arguments, this.fallback, actual.currentContext());
-			results = this.method.interceptors().isEmpty() ? send(call)
-					: new InterceptedCall(call, ClientMethodFlux::send).results();
+			CallerScope scope = this.invocation.scope(actual.currentContext());
+			call = ClientCall.of(this.invocation, scope, actual.currentContext());
+			results = call.clientMethod().interceptors().isEmpty() ? send(call)
+					: new InterceptedCall(call, scope, ClientMethodFlux::send).results();
 		}
 		catch (Throwable ex) {
 			Operators.error(actual, ex);

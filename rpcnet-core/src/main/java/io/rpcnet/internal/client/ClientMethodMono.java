@@ -6,6 +6,7 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.contract.ResultStyle;
 
@@ -14,20 +15,14 @@ import io.rpcnet.internal.contract.ResultStyle;
  */
 final class ClientMethodMono extends Mono<Object> {
 
-	private final ClientMethod method;
+	private final Invocation invocation;
 
-	private final @Nullable Object[] arguments;
-
-	private final @Nullable ClientFallback fallback;
-
-	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
-		this.method = method;
-		this.arguments = arguments;
-		this.fallback = fallback;
+	private ClientMethodMono(Invocation invocation) {
+		this.invocation = invocation;
 	}
 
-	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
-		return onAssembly(new ClientMethodMono(method, arguments, fallback));
+	static Mono<Object> of(Invocation invocation) {
+		return onAssembly(new ClientMethodMono(invocation));
 	}
 
 	@Override
@@ -35,8 +30,9 @@ final class ClientMethodMono extends Mono<Object> {
 		ClientCall call;
 		CorePublisher<Object> result;
 		try {
-			call = ClientCall.of(this.method, this.arguments, this.fallback, actual.currentContext());
-			result = result(call);
+			CallerScope scope = this.invocation.scope(actual.currentContext());
+			call = ClientCall.of(this.invocation, scope, actual.currentContext());
+			result = result(call, scope);
 		}
 		catch (Throwable ex) {
 			Operators.error(actual, ex);
@@ -45,10 +41,10 @@ final class ClientMethodMono extends Mono<Object> {
 		result.subscribe(call.receiver(actual));
 	}
 
-	private CorePublisher<Object> result(ClientCall call) {
-		CorePublisher<Object> result = this.method.interceptors().isEmpty() ? send(call)
-				: new InterceptedCall(call, (last) -> send(last).flux()).result();
-		return (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
+	private static CorePublisher<Object> result(ClientCall call, @Nullable CallerScope scope) {
+		CorePublisher<Object> result = call.clientMethod().interceptors().isEmpty() ? send(call)
+				: new InterceptedCall(call, scope, (last) -> send(last).flux()).result();
+		return (call.clientMethod().contractMethod().result().style() == ResultStyle.FUTURE)
 				? Mono.from(result).publishOn(FutureThreads.scheduler()) : result;
 	}
 

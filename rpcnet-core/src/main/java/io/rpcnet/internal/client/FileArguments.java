@@ -25,7 +25,7 @@ final class FileArguments {
 
 	private volatile boolean encoded;
 
-	FileArguments(ClientMethod method, @Nullable Object[] arguments, @Nullable ClientFallback fallback) {
+	FileArguments(ClientMethod method, @Nullable Object[] arguments, @Nullable FallbackCall fallback) {
 		Supplier<ByteBuf> encoding = () -> method.codec().arguments().encode(arguments);
 		this.payload = (fallback != null)
 				? () -> FileTypes.observe(encoding,

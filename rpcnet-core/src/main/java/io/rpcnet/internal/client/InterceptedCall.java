@@ -3,6 +3,7 @@ package io.rpcnet.internal.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
@@ -10,6 +11,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.Deadlines;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -22,6 +24,8 @@ final class InterceptedCall {
 	private static final Duration GRACE = Duration.ofSeconds(1);
 
 	private final ClientCall call;
+
+	private final @Nullable CallerScope scope;
 
 	private final List<RpcClientInterceptor> interceptors;
 
@@ -38,10 +42,13 @@ final class InterceptedCall {
 	/**
 	 * Create a call that is not sent yet.
 	 * @param call a call whose method has at least one interceptor
+	 * @param scope the scope of the interceptors, or null to leave their threads
+	 * unchanged
 	 * @param sender sends the call that the last interceptor passes on
 	 */
-	InterceptedCall(ClientCall call, Function<ClientCall, Flux<Object>> sender) {
+	InterceptedCall(ClientCall call, @Nullable CallerScope scope, Function<ClientCall, Flux<Object>> sender) {
 		this.call = call;
+		this.scope = scope;
 		this.interceptors = call.clientMethod().interceptors();
 		this.sender = sender;
 		this.deadline = call.deadline();
@@ -57,7 +64,13 @@ final class InterceptedCall {
 	}
 
 	private Flux<Object> proceed() {
-		return Flux.defer(() -> pass(this.call, 0));
+		Flux<Object> results = Flux.defer(() -> pass(this.call, 0));
+		return (this.scope != null) ? this.scope.around(results).contextWrite(this.scope::putInto) : results;
+	}
+
+	// An interceptor may proceed on another thread, as a retry does
+	private Flux<Object> inScope(Supplier<Flux<Object>> step) {
+		return (this.scope != null) ? this.scope.resume(Flux.defer(step)) : Flux.defer(step);
 	}
 
 	private Flux<Object> pass(ClientCall passed, int index) {
@@ -65,7 +78,7 @@ final class InterceptedCall {
 		this.deadline = this.deadline.later(passed.deadline());
 		this.holder = last ? null : this.interceptors.get(index);
 		return last ? this.sender.apply(passed) : this.interceptors.get(index)
-			.intercept(passed, (context) -> Flux.defer(() -> pass(passed.with(context), index + 1)));
+			.intercept(passed, (context) -> inScope(() -> pass(passed.with(context), index + 1)));
 	}
 
 	private Flux<Object> limited(Flux<Object> results) {

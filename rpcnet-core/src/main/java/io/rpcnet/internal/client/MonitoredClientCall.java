@@ -19,6 +19,7 @@ import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
 
@@ -37,8 +38,8 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 
 	private static final int ENDED = 2;
 
-	/** The context of the incoming call whose handler makes this call. */
-	final @Nullable RpcContext handled;
+	/** The caller on whose behalf this call is made. */
+	final ResolvedCaller caller;
 
 	private final ClientMethod method;
 
@@ -63,15 +64,21 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	private @Nullable Runnable endWait;
 
 	MonitoredClientCall(ClientMethod method, String requestId, @Nullable MonitoredClientCall original,
-			@Nullable RpcContext handled) {
+			ResolvedCaller caller) {
 		this.method = method;
 		this.requestId = requestId;
 		this.original = original;
-		this.handled = handled;
+		this.caller = caller;
 	}
 
 	/** Return the Reactor context that has the parent of the span. */
 	abstract ContextView traced(CallTracer tracer, ContextView reactor);
+
+	/** Return the incoming call whose handler makes this call, unless it has ended. */
+	final @Nullable IncomingCall incoming() {
+		RpcContext handled = this.caller.handled();
+		return (handled != null) ? InternalRpcContext.call(handled) : null;
+	}
 
 	final ClientMethod clientMethod() {
 		return this.method;
@@ -122,7 +129,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 		CallTracer tracer = this.method.tracer();
 		this.span = (tracer != null)
 				? tracer.client(this.method.contractMethod(), this.requestId, traced(tracer, reactor)) : null;
-		IncomingCall incoming = (this.handled != null) ? InternalRpcContext.call(this.handled) : null;
+		IncomingCall incoming = incoming();
 		this.endWait = (incoming != null) ? incoming.beginWait() : null;
 		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
 			monitor().begun();

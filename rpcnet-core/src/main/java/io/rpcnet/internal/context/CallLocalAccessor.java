@@ -9,17 +9,23 @@ import java.util.stream.Stream;
 
 import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
-import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcCallLocal;
+import io.rpcnet.RpcContext;
 
 /**
  * Propagates the values of all {@link RpcCallLocal} beans through Micrometer's context
- * propagation, as one map. Registered as a service, so that it precedes the accessors
+ * propagation, as one entry. Registered as a service, so that it precedes the accessors
  * that an application registers for the same thread-locals, and never clears their
  * values.
  */
-public final class CallLocalAccessor implements ThreadLocalAccessor<Map<RpcCallLocal<?>, Object>> {
+public final class CallLocalAccessor implements ThreadLocalAccessor<CallLocalValues> {
+
+	/**
+	 * The incoming call from which this thread got its values. It distinguishes removed
+	 * values from those that never arrived.
+	 */
+	private static final ThreadLocal<@Nullable RpcContext> source = new ThreadLocal<>();
 
 	/** The beans of all running applications, because accessors are global. */
 	private static volatile List<RpcCallLocal<?>> beans = List.of();
@@ -41,8 +47,21 @@ public final class CallLocalAccessor implements ThreadLocalAccessor<Map<RpcCallL
 		return beans.isEmpty();
 	}
 
+	/** Return the values of this thread, or null if it neither has nor got any. */
+	public static @Nullable CallLocalValues ofThread() {
+		if (isUnused()) {
+			return null;
+		}
+		Map<RpcCallLocal<?>, Object> values = read();
+		RpcContext call = source.get();
+		if (call != null) {
+			return new CallLocalValues((values != null) ? values : Map.of(), call, true);
+		}
+		return (values != null) ? new CallLocalValues(values, RpcContext.handled(), false) : null;
+	}
+
 	/** Return the values of this thread by bean, or null if it has none. */
-	public static @Nullable Map<RpcCallLocal<?>, Object> ofThread() {
+	static @Nullable Map<RpcCallLocal<?>, Object> read() {
 		List<RpcCallLocal<?>> all = beans;
 		Map<RpcCallLocal<?>, Object> values = null;
 		for (int i = 0; i < all.size(); i++) {
@@ -55,32 +74,39 @@ public final class CallLocalAccessor implements ThreadLocalAccessor<Map<RpcCallL
 		return values;
 	}
 
-	/** Return the values in a Reactor context by bean, or null if it has none. */
-	public static @Nullable Map<RpcCallLocal<?>, Object> of(ContextView context) {
-		return context.getOrDefault(RpcCallLocal.class, null);
-	}
-
 	@Override
 	public Object key() {
 		return RpcCallLocal.class;
 	}
 
 	@Override
-	public @Nullable Map<RpcCallLocal<?>, Object> getValue() {
+	public @Nullable CallLocalValues getValue() {
 		return ofThread();
 	}
 
 	// Clears first, because two beans may stand for one thread-local
 	@Override
 	@SuppressWarnings("unchecked")
-	public void setValue(Map<RpcCallLocal<?>, Object> values) {
+	public void setValue(CallLocalValues values) {
 		setValue();
-		values.forEach((bean, value) -> ((RpcCallLocal<Object>) bean).set(value));
+		values.byBean().forEach((bean, value) -> ((RpcCallLocal<Object>) bean).set(value));
+		source.set(values.call());
+	}
+
+	@Override
+	public void restore(CallLocalValues previous) {
+		setValue(previous);
+		if (!previous.propagated()) {
+			source.set(null);
+		}
 	}
 
 	@Override
 	public void setValue() {
 		List<RpcCallLocal<?>> all = beans;
+		if (!all.isEmpty()) {
+			source.set(null);
+		}
 		for (int i = 0; i < all.size(); i++) {
 			all.get(i).set(null);
 		}

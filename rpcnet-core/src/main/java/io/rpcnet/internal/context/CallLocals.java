@@ -1,15 +1,21 @@
 package io.rpcnet.internal.context;
 
+import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.util.ClassUtils;
 import reactor.util.context.Context;
 
 import io.rpcnet.InternalRpcContext;
@@ -22,6 +28,11 @@ import io.rpcnet.internal.lifecycle.ClientResource;
  * may depend on typed clients. Thread-safe.
  */
 public final class CallLocals implements SmartInitializingSingleton, ClientResource {
+
+	private static final Logger logger = LoggerFactory.getLogger(RpcCallLocal.class);
+
+	/** The classes of the beans that a warning has named. */
+	private final Set<Class<?>> claimingUsers = ConcurrentHashMap.newKeySet();
 
 	private final Supplier<List<RpcCallLocal<?>>> finder;
 
@@ -72,14 +83,14 @@ public final class CallLocals implements SmartInitializingSingleton, ClientResou
 
 	/**
 	 * Add values to the context of an outgoing call.
-	 * @param values the values by bean, or null for none
+	 * @param values the values by bean
 	 * @param given the context that the caller has chosen, or null
 	 * @return the context with the values
 	 */
 	@SuppressWarnings("unchecked")
-	public @Nullable RpcContext send(@Nullable Map<RpcCallLocal<?>, Object> values, @Nullable RpcContext given) {
+	public @Nullable RpcContext send(Map<RpcCallLocal<?>, Object> values, @Nullable RpcContext given) {
 		RpcContext chosen = (given != null) ? ReceivedClaims.removeFrom(given) : null;
-		if (values == null) {
+		if (values.isEmpty()) {
 			return chosen;
 		}
 		RpcContext.Builder call = (chosen != null) ? chosen.mutate() : RpcContext.builder();
@@ -118,17 +129,23 @@ public final class CallLocals implements SmartInitializingSingleton, ClientResou
 		for (RpcCallLocal<?> bean : all()) {
 			Object value = bean.receive(call);
 			if (value != null) {
-				((RpcCallLocal<Object>) bean).set(value);
+				set((RpcCallLocal<Object>) bean, value);
 			}
 		}
-		Map<RpcCallLocal<?>, Object> received = CallLocalAccessor.ofThread();
-		if (received == null) {
-			return Context.empty();
+		Map<RpcCallLocal<?>, Object> received = CallLocalAccessor.read();
+		return (received != null) ? new CallLocalValues(received, call, true).captureEntries() : Context.empty();
+	}
+
+	private void set(RpcCallLocal<Object> bean, Object value) {
+		Principal verified = SecurityContexts.currentUser();
+		bean.set(value);
+		if (SecurityContexts.currentUser() != verified && this.claimingUsers.add(bean.getClass())) {
+			logger
+				.warn("The RpcCallLocal {} replaces the Authentication of a call. Only code that reads SecurityContextHolder, "
+						+ "such as @PreAuthorize, gets this user, whom RpcNet has not verified. Access rules, Principal parameters and "
+						+ "ReactiveSecurityContextHolder keep the verified caller. To have one user, relay the user's token "
+						+ "with 'rpcnet.client.token.relay'", ClassUtils.getUserClass(bean).getName());
 		}
-		// The application may have its own accessor for one of the thread-locals, which
-		// would clear it wherever a context lacks its key
-		return ThreadLocals.capture((value) -> received.values().stream().anyMatch(value::equals))
-			.put(RpcCallLocal.class, received);
 	}
 
 	@Override

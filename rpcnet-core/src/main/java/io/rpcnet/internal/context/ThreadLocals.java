@@ -54,9 +54,26 @@ public final class ThreadLocals {
 
 	/** Return the values of this thread, including its whole MDC. */
 	public static Context capture() {
-		Context values = capture((value) -> true);
+		Context values = captureRegistered();
 		Map<String, String> mdc = MdcAccessor.capture();
 		return mdc.isEmpty() ? values : values.put(Slf4jThreadLocalAccessor.KEY, mdc);
+	}
+
+	/** Return the values of this thread, as context propagation captures them. */
+	public static Context captureRegistered() {
+		return capture((value) -> true);
+	}
+
+	/**
+	 * Remove those entries of a Reactor context that stand for thread-locals and match.
+	 */
+	public static Context removeFrom(Context context, Predicate<Object> unwanted) {
+		Context left = context;
+		for (ThreadLocalAccessor<?> accessor : accessors) {
+			Object value = context.getOrDefault(accessor.key(), null);
+			left = (value != null && unwanted.test(value)) ? left.delete(accessor.key()) : left;
+		}
+		return left;
 	}
 
 	static Context capture(Predicate<Object> wanted) {
@@ -64,6 +81,12 @@ public final class ThreadLocals {
 			Object value = accessor.getValue();
 			return (value != null && wanted.test(value)) ? value : null;
 		});
+	}
+
+	/** Return whether a Reactor context or this thread has an observation. */
+	public static boolean hasObservation(ContextView reactor) {
+		return reactor.hasKey(OBSERVATION) || accessors.stream()
+			.anyMatch((accessor) -> OBSERVATION.equals(accessor.key()) && accessor.getValue() != null);
 	}
 
 	/** Return those entries of a Reactor context that stand for thread-locals. */

@@ -30,9 +30,13 @@
  *
  * <h2>An outgoing call</h2>
  * <ol>
- * <li>{@code client.ClientCall} takes the deadline and the request id from the context
- * argument, the subscriber or the thread.</li>
- * <li>{@code credentials.CallerSource} finds the caller on whose behalf the call is made.
+ * <li>{@code credentials.CallerSource} resolves the caller on whose behalf the call is
+ * made, once. No other class searches the argument, the subscriber or the thread for
+ * it.</li>
+ * <li>{@code client.context.CallerScope} gives that caller's thread-locals to
+ * interceptors, the fallback and the function of a broadcast. It also writes the caller
+ * to their Reactor context, where it takes the place of the thread.</li>
+ * <li>{@code client.ClientCall} inherits that caller's deadline and request id.
  * {@code credentials.TokenRelay} supplies that caller's token, and {@link CallLocals}
  * writes its values to the metadata.</li>
  * <li>{@code client.AttemptTokens} adapts the token to the node of each attempt.</li>
@@ -47,8 +51,6 @@
  * <li>{@code ContextualFuture} runs each stage in the {@code CallerScope} in which that
  * stage was attached. {@code FutureThreads} completes the future, so that stages may
  * block.</li>
- * <li>A fallback, and a broadcast that has waited, run in the {@code CallerScope} of
- * their subscription.</li>
  * <li>{@code LoggedSubscriber} gives a handler's subscriber only the MDC keys.</li>
  * <li>{@code ContextWarnings} reports calls that probably get the wrong context.</li>
  * </ul>

@@ -14,7 +14,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.util.context.ContextView;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
@@ -77,7 +76,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	}
 
 	@Override
-	public CallToken of(@Nullable RpcContext caller, ContextView reactor) {
+	public CallToken of(ResolvedCaller caller, ContextView reactor) {
 		return this;
 	}
 

@@ -35,9 +35,10 @@ public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenS
 		callersOfContracts = Map.copyOf(callersOfContracts);
 	}
 
-	/** Return whether calls need the {@link RequestCaller} of a request on WebFlux. */
+	/** Return whether calls need the caller of a request on WebFlux. */
 	public boolean needRequestCaller() {
-		return this.callers.isExplicit() || this.callers.sendsValues()
+		return this.callers.isExplicit() || this.callers.sendsValues() || this.relayed != null
+				|| this.ofContracts.values().stream().anyMatch(TokenRelay.class::isInstance)
 				|| this.callersOfContracts.values().stream().anyMatch(CallerSource::isExplicit);
 	}
 

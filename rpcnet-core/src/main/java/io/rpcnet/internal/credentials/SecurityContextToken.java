@@ -5,13 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
-import org.springframework.security.core.context.SecurityContext;
-import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.internal.context.SecurityContexts;
 import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.wire.BearerToken;
 
@@ -23,35 +23,26 @@ import io.rpcnet.internal.wire.BearerToken;
  */
 record SecurityContextToken(CompletableFuture<@Nullable BearerToken> token) implements CallToken {
 
-	/** The key that Spring Security uses for context propagation. */
-	private static final String PROPAGATED = SecurityContext.class.getName();
-
-	static boolean isIn(ContextView reactor) {
-		return reactor.hasKey(SecurityContext.class);
-	}
-
 	/**
-	 * Return the token in a Reactor context.
-	 * @param orThread whether to read the thread if the context has no user
+	 * Return the token of a user.
+	 * @param user Spring Security's entries of a Reactor context
 	 * @param lacking is told of a user without a token
 	 */
-	static CallToken of(ContextView reactor, boolean orThread, Consumer<@Nullable Principal> lacking) {
-		if (!isIn(reactor)) {
-			SecurityContext propagated = reactor.getOrDefault(PROPAGATED, null);
-			return (propagated == null && !orThread) ? NOBODY : CallToken
-				.of(read((propagated != null) ? propagated : SecurityContextHolder.getContext(), lacking));
+	static CallToken of(ContextView user, ContextView reactor, Consumer<@Nullable Principal> lacking) {
+		if (!SecurityContexts.hasReactive(user)) {
+			return CallToken.of(read((Authentication) SecurityContexts.user(user), lacking));
 		}
 		return new SecurityContextToken(ReactiveSecurityContextHolder.getContext()
-			.map((context) -> read(context, lacking))
+			.map((context) -> read(context.getAuthentication(), lacking))
 			.defaultIfEmpty(BearerToken.NOBODY)
-			.contextWrite(Context.of(reactor))
+			.contextWrite(Context.of(reactor).putAll(user))
 			.toFuture());
 	}
 
-	private static BearerToken read(SecurityContext context, Consumer<@Nullable Principal> lacking) {
-		BearerToken token = Authentications.token(context.getAuthentication());
+	private static BearerToken read(@Nullable Authentication user, Consumer<@Nullable Principal> lacking) {
+		BearerToken token = Authentications.token(user);
 		if (token == null) {
-			lacking.accept(context.getAuthentication());
+			lacking.accept(user);
 		}
 		return (token != null) ? token : BearerToken.NOBODY;
 	}

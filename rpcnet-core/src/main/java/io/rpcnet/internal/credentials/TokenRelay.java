@@ -1,6 +1,7 @@
 package io.rpcnet.internal.credentials;
 
 import java.security.Principal;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,8 +15,6 @@ import org.springframework.util.ClassUtils;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
-import io.rpcnet.InternalRpcContext;
-import io.rpcnet.RpcContext;
 import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
@@ -57,19 +56,14 @@ public final class TokenRelay implements TokenSource {
 		this.converter = converter;
 	}
 
-	/** Return whether a subscriber's context has the user of a reactive HTTP request. */
-	static boolean hasRequestUser(ContextView reactor) {
-		return securityPresent && SecurityContextToken.isIn(reactor);
-	}
-
 	@Override
-	public CallToken of(@Nullable RpcContext caller, ContextView reactor) {
-		RpcContext handled = InternalRpcContext.handled(caller);
-		if (handled != null) {
-			return (CallIdentity.of(handled) instanceof Caller known) ? of(known) : CallToken.NOBODY;
+	public CallToken of(ResolvedCaller caller, ContextView reactor) {
+		ContextView user = caller.user();
+		if (user == null) {
+			return (CallIdentity.of(Objects.requireNonNull(caller.handled())) instanceof Caller known) ? of(known)
+					: CallToken.NOBODY;
 		}
-		CallToken token = !securityPresent ? CallToken.NOBODY : SecurityContextToken
-			.of((caller != null) ? InternalRpcContext.values(caller) : reactor, caller == null, this.lacking);
+		CallToken token = securityPresent ? SecurityContextToken.of(user, reactor, this.lacking) : CallToken.NOBODY;
 		if (token == CallToken.NOBODY && this.warns.get() && this.warns.getAndSet(false)) {
 			logger.warn("'{}' is set, but a call outside of an RPC handler has no token, so it is anonymous. "
 					+ "To relay the tokens of HTTP requests, add the dependency "
@@ -90,8 +84,8 @@ public final class TokenRelay implements TokenSource {
 		if (user != null && Authentications.isOfApplication(user) && this.reported.add(user.getClass().getName())) {
 			logger.warn("'{}' is set, but a call is anonymous, because the {} of its user holds no token. If {} has "
 					+ "created it, return a JwtAuthenticationToken instead, or use the Jwt as the principal. Spring "
-					+ "Security erases the credentials of a UsernamePasswordAuthenticationToken", this.key,
-					user.getClass().getName(), this.converter.get());
+					+ "Security erases the credentials of a UsernamePasswordAuthenticationToken. For an opaque token, "
+					+ "return a BearerTokenAuthentication", this.key, user.getClass().getName(), this.converter.get());
 		}
 	}
 

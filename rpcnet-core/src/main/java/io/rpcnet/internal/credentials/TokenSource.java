@@ -1,9 +1,6 @@
 package io.rpcnet.internal.credentials;
 
-import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
-
-import io.rpcnet.RpcContext;
 
 /**
  * Returns the token for each call of a contract. Thread-safe.
@@ -12,13 +9,11 @@ import io.rpcnet.RpcContext;
 public interface TokenSource {
 
 	/**
-	 * Return the token of a call. Called on the thread that subscribes to the call,
-	 * because later steps may run on other threads.
-	 * @param caller the incoming or captured context on whose behalf the call is made, or
-	 * null
-	 * @param reactor the context of the subscriber
+	 * Return the token of a call.
+	 * @param caller the caller on whose behalf the call is made
+	 * @param reactor the context of the subscriber, in which a web session is loaded
 	 * @return the token
 	 */
-	CallToken of(@Nullable RpcContext caller, ContextView reactor);
+	CallToken of(ResolvedCaller caller, ContextView reactor);
 
 }

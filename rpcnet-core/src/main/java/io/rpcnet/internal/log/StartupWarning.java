@@ -132,7 +132,7 @@ public enum StartupWarning {
 	/** Access rules are turned off. */
 	RULES_NOT_ENFORCED,
 
-	/** Clients with different tags share cached results. */
+	/** A cache key ignores the tags or the caller, or differs for each call. */
 	SHARED_CACHE,
 
 	/** Permissions are granted to the certificate of all nodes. */

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.proxy;
 
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
@@ -156,7 +155,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 
 	/** Make calls as soon as the nodes that export a contract are known. */
 	<R> Flux<R> broadcast(Class<?> contract, Function<List<Node>, Flux<R>> calls) {
-		return this.broadcasts.call(client(contract).all(), calls);
+		Client client = client(contract);
+		return this.broadcasts.call(client.all(), this.tokens.callers(client.name()), calls);
 	}
 
 	private Client client(Class<?> contract) {
@@ -291,7 +291,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * @param fallback responds to failed calls, or null
 	 */
 	private record Client(Class<?> type, String name, LoadBalancingSelector balancer, BroadcastNodes all,
-			Map<String, ClientMethod> methods, @Nullable ClientFallback fallback) implements InvocationHandler {
+			Map<String, ClientMethod> methods, @Nullable ClientFallback fallback) implements ClientHandler {
 
 		private static final Object[] NO_ARGUMENTS = {};
 
@@ -303,6 +303,11 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			Map<String, ClientMethod> changed = new HashMap<>(this.methods);
 			changed.replaceAll((name, method) -> change.apply(method));
 			return new Client(this.type, this.name, this.balancer, this.all, changed, this.fallback);
+		}
+
+		@Override
+		public @Nullable ClientMethod find(Method method) {
+			return method.isDefault() ? null : this.methods.get(method.getName());
 		}
 
 		@Override

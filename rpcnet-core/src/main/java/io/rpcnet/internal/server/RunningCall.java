@@ -11,8 +11,8 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.log.Causes;
-import io.rpcnet.internal.security.HiddenCaller;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -131,7 +131,7 @@ abstract class RunningCall extends MonitoredServerCall {
 	// The stages of the future may belong to any caller, and so may this thread
 	@SuppressWarnings("try")
 	private static void cancel(CompletionStage<?> future) {
-		try (RpcContext.Scope hidden = HiddenCaller.open()) {
+		try (RpcContext.Scope hidden = CallerScope.hide()) {
 			future.toCompletableFuture().cancel(true);
 		}
 	}

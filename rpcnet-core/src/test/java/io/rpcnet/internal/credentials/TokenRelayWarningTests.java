@@ -17,15 +17,15 @@ class TokenRelayWarningTests {
 	@Test
 	void whenTheApplicationCannotReadTokensOfRequestsThenNamesTheDependencyOnce(CapturedOutput output) {
 		TokenRelay relay = new TokenRelay("rpcnet.client.token.relay", false, () -> "");
-		relay.of(null, Context.empty());
-		relay.of(null, Context.empty());
+		relay.of(ResolvedCaller.ANONYMOUS, Context.empty());
+		relay.of(ResolvedCaller.ANONYMOUS, Context.empty());
 		assertThat(output).containsOnlyOnce("'rpcnet.client.token.relay' is set, but")
 			.contains("spring-boot-starter-security-oauth2-resource-server");
 	}
 
 	@Test
 	void whenTokensCanBeReadThenAnonymousCallsCauseNoWarning(CapturedOutput output) {
-		new TokenRelay("rpcnet.client.token.relay", true, () -> "").of(null, Context.empty());
+		new TokenRelay("rpcnet.client.token.relay", true, () -> "").of(ResolvedCaller.ANONYMOUS, Context.empty());
 		assertThat(output).doesNotContain("is set, but");
 	}
 

@@ -21,7 +21,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.credentials.RequestCaller;
+import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpRejection;
@@ -179,7 +179,8 @@ final class HttpCall {
 
 	/** Return what the values of filters add to a forwarded call, or null for nothing. */
 	private @Nullable RpcContext options(ContextView ofFilters) {
-		return (this.forwarding != null) ? this.gateway.locals().send(RequestCaller.values(ofFilters), null) : null;
+		return (this.forwarding != null) ? this.gateway.locals().send(CallerSource.requestValues(ofFilters), null)
+				: null;
 	}
 
 	private Request request(OfferedMethod method, byte[] body, @Nullable RpcContext options) {

@@ -156,7 +156,7 @@ public final class HttpClientFeatures {
 		if (!replacesHeaders(own, interceptors.size())) {
 			StartupWarning.FEIGN_INTERCEPTOR.report(logger,
 					"Feign's request interceptors {} do not apply to RPC calls, so their headers are not sent. "
-							+ "Set 'rpcnet.client.token.relay' for the user's JWT, and declare an RpcCallLocal or RpcClientInterceptor bean for other values",
+							+ "Set 'rpcnet.client.token.relay' for the user's token, and declare an RpcCallLocal or RpcClientInterceptor bean for other values",
 					interceptors);
 		}
 	}

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.injection;
 
-import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -23,8 +22,10 @@ import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.client.RpcClientProperties.Protocol;
+import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.DefaultMethods;
+import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
  * Replaces the HTTP clients of contracts whose protocol is {@code rpc}. The beans keep
@@ -124,7 +125,14 @@ final class ProtocolSwitch implements BeanPostProcessor {
 	}
 
 	/** Leaves the methods that belong to no switched contract on HTTP. */
-	private record Router(Object http, Map<Method, Target> targets) implements InvocationHandler {
+	private record Router(Object http, Map<Method, Target> targets) implements ClientHandler {
+
+		@Override
+		public @Nullable ClientMethod find(Method method) {
+			Target target = method.isDefault() ? null : this.targets.get(method);
+			ClientHandler client = (target != null) ? ClientHandler.of(target.client()) : null;
+			return (target != null && client != null) ? client.find(target.method()) : null;
+		}
 
 		@Override
 		public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)

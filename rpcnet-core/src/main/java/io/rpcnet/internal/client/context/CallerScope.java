@@ -8,71 +8,234 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.micrometer.context.ContextSnapshot;
-import io.micrometer.context.ContextSnapshotFactory;
+import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Operators;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.context.ThreadLocals;
+import io.rpcnet.internal.context.ThreadScope;
+import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.internal.credentials.ResolvedCaller;
+import io.rpcnet.internal.log.MdcAccessor;
+import io.rpcnet.internal.security.Caller;
 
 /**
- * The context in which a stage of a {@link ContextualFuture} was attached, or in which a
- * fallback or a broadcast was subscribed to. It replaces that of the thread which runs
- * the stage, which may belong to another caller.
- *
- * @param threadLocals all values that Micrometer's context propagation supports
- * @param trace a trace without an observation, or null
- * @param handled the call that the thread was handling, or null
+ * Gives application code the thread-locals of a {@link ResolvedCaller}: interceptors,
+ * fallbacks, the stages of a {@link ContextualFuture} and the functions of broadcasts.
+ * They replace those of the thread that runs the code, which may work for another caller.
  */
 @NullUnmarked
-public record CallerScope(ContextSnapshot threadLocals, @Nullable CallSpan trace, @Nullable RpcContext handled) {
-
-	private static final ContextSnapshotFactory snapshots = ContextSnapshotFactory.builder().clearMissing(true).build();
+public final class CallerScope implements ThreadScope {
 
 	/** The libraries that pass a result on to subscribers with contexts of their own. */
 	private static final List<String> ADAPTERS = List.of("reactor.core.", "kotlinx.coroutines.", "io.reactivex.",
 			"io.smallrye.mutiny.");
 
-	private static final CallerScope NONE = new CallerScope(snapshots.captureFrom(Context.empty()), null, null);
+	private static final CallerScope NONE = new CallerScope(ResolvedCaller.ANONYMOUS, Context.empty(), null,
+			Start.OWN_THREAD);
 
-	/** The context of the stage that the thread is running. */
+	/** The innermost scope that the thread has entered. */
 	private static final ThreadLocal<CallerScope> running = new ThreadLocal<>();
 
+	private final ResolvedCaller caller;
+
+	private final Context threadLocals;
+
+	/** A trace without an observation, or null. */
+	private final @Nullable CallSpan trace;
+
+	private final Start start;
+
+	private CallerScope(ResolvedCaller caller, Context threadLocals, @Nullable CallSpan trace, Start start) {
+		this.caller = caller;
+		this.threadLocals = threadLocals;
+		this.trace = trace;
+		this.start = start;
+	}
+
 	/**
-	 * Hide the context of the running stage if that has completed another future or a
-	 * sink, and a dependent of that one is running now. It may belong to another caller,
-	 * who must not get this caller's token.
+	 * Resolve the caller of a subscription, on the thread that subscribes.
+	 * @param given the context argument of the call, or null
+	 */
+	public static CallerScope of(CallerSource callers, @Nullable RpcContext given, ContextView reactor,
+			@Nullable CallTracer tracer) {
+		// An application without services has not registered it
+		MdcAccessor.register(ContextRegistry.getInstance());
+		ResolvedCaller caller = callers.resolve(given, reactor, true).forThreads();
+		CallerValues values = new CallerValues(caller, reactor);
+		Context thread = ThreadLocals.capture();
+		boolean own = values.includeThread(thread);
+		Context threadLocals = values.forThreads(own ? thread : Context.empty());
+		boolean unchanged = CallerValues.areEqual(thread, threadLocals);
+		if (!own && !unchanged) {
+			return new CallerScope(caller, threadLocals, null, Start.OTHER_THREAD);
+		}
+		return new CallerScope(caller, threadLocals, (tracer != null) ? tracer.unobserved() : null,
+				unchanged ? Start.UNCHANGED : Start.OWN_THREAD);
+	}
+
+	/** Resolve the caller that a blocking call on this thread has. */
+	public static CallerScope ofThread(CallerSource callers, @Nullable RpcContext given, @Nullable CallTracer tracer) {
+		// The context that block() subscribes with
+		return of(callers, given,
+				Hooks.isAutomaticContextPropagationEnabled() ? ThreadLocals.captureRegistered() : Context.empty(),
+				tracer);
+	}
+
+	/**
+	 * Hide the caller that this thread works for, while it may run code of other callers.
+	 * @return the scope, to be closed on the same thread; it restores the same objects
+	 */
+	@SuppressWarnings("try")
+	public static RpcContext.Scope hide() {
+		RpcContext.Scope mdc = CallLabels.hideMdc();
+		RpcContext.Scope registered = ThreadLocals.replace(Context.empty(), false);
+		RpcContext.Scope user = (CallerValues.SECURITY != null) ? CallerValues.SECURITY.set(Caller.NOBODY, false)
+				: null;
+		RpcContext before = RpcContext.current();
+		InternalRpcContext.setCurrent(null);
+		RpcContext.Scope marked = mark(null);
+		return () -> {
+			try (mdc; registered; user; marked) {
+				InternalRpcContext.setCurrent(before);
+			}
+		};
+	}
+
+	/**
+	 * Hide the entered scope if its code has completed another future or a sink, and a
+	 * dependent of that one is running now. It may belong to another caller, who must not
+	 * get this caller's token.
 	 * @return the scope, to be closed on the same thread; null if none is needed
 	 */
-	public static ContextSnapshot.@Nullable Scope hideFromOtherCallers() {
-		return (running.get() != null && ContextWarnings.isSharedResultOnStack()) ? NONE.threadLocals.setThreadLocals()
-				: null;
+	public static RpcContext.@Nullable Scope hideFromOtherCallers() {
+		return (running.get() != null && ContextWarnings.isSharedResultOnStack()) ? hide() : null;
+	}
+
+	private static RpcContext.Scope mark(@Nullable CallerScope scope) {
+		CallerScope outer = running.get();
+		running.set(scope);
+		return () -> running.set(outer);
+	}
+
+	public ResolvedCaller caller() {
+		return this.caller;
+	}
+
+	@Override
+	public boolean isEntered() {
+		return running.get() == this && InternalRpcContext.areOfSameCall(RpcContext.current(), caller().context());
+	}
+
+	@Override
+	@SuppressWarnings("try")
+	public RpcContext.Scope enter() {
+		RpcContext other = RpcContext.handled();
+		boolean foreign = this.start == Start.OTHER_THREAD
+				|| (other != null && !InternalRpcContext.areOfSameCall(other, caller().context()));
+		RpcContext.Scope opened = foreign ? CallLabels.hideMdc() : CallLabels.saveMdc();
+		try {
+			opened = nest(opened, mark(this));
+			opened = nest(opened, ThreadLocals.only(this.threadLocals));
+			return (this.trace != null) ? nest(opened, this.trace.makeCurrent()) : opened;
+		}
+		catch (Throwable ex) {
+			opened.close();
+			throw ex;
+		}
 	}
 
 	/**
-	 * Return the thread-locals from which a subscriber's call takes its token and values.
+	 * Enter the scope in the method that has created it. If the thread has the caller's
+	 * values anyway, changes to them outlast the scope, as after an ordinary method call.
 	 */
-	public static CallerScope ofCall(@Nullable CallTracer tracer, ContextView reactor) {
-		RpcContext handled = RpcContext.handled(reactor);
-		return (handled == null || handled == RpcContext.handled()) ? capture(tracer)
-				: new CallerScope(snapshots.captureFrom(reactor), null, handled);
+	public RpcContext.Scope enterHere() {
+		return (this.start == Start.UNCHANGED) ? mark(this) : enter();
 	}
 
-	static CallerScope capture(@Nullable CallTracer tracer) {
-		return new CallerScope(snapshots.captureAll(), (tracer != null) ? tracer.unobserved() : null,
-				RpcContext.handled());
+	private static RpcContext.Scope nest(RpcContext.Scope outer, RpcContext.Scope inner) {
+		return () -> {
+			try (outer) {
+				inner.close();
+			}
+		};
+	}
+
+	/**
+	 * Add the caller to the subscriber's context. Calls with the result have this caller
+	 * on any thread, even if it is anonymous.
+	 */
+	public Context putInto(Context subscriber) {
+		Context context = new CallerValues(caller(), subscriber).forPublishers(this.threadLocals);
+		return ((this.trace != null && !context.hasKey(CallSpan.class)) ? this.trace.putInto(context) : context)
+			.put(ThreadScope.class, this);
+	}
+
+	/**
+	 * Create a publisher and subscribe to it in this scope. Its results are emitted on
+	 * another thread, outside of the scope, because they may be shared with other
+	 * callers.
+	 */
+	public <T> Flux<T> defer(Supplier<Publisher<T>> results, Scheduler delivery) {
+		return Flux.<T>from((subscriber) -> run(() -> results.get().subscribe(subscriber))).hide().publishOn(delivery);
+	}
+
+	/**
+	 * Subscribe to a publisher in this scope, as part of the subscription that has
+	 * created the scope. Results that it emits meanwhile get the thread's own values
+	 * again.
+	 */
+	public <T> Flux<T> around(Flux<T> code) {
+		boolean replaces = this.start != Start.UNCHANGED;
+		return (!replaces && Hooks.isAutomaticContextPropagationEnabled()) ? code : subscribeInside(code, replaces);
+	}
+
+	/**
+	 * Like {@link #around}, for a later step that may run on any thread.
+	 * @param code a publisher whose context comes from {@link #putInto}
+	 */
+	public <T> Flux<T> resume(Flux<T> code) {
+		// Automatic propagation sets the thread-locals from that context
+		return Flux.defer(() -> (isEntered() || Hooks.isAutomaticContextPropagationEnabled()) ? code
+				: subscribeInside(code, true));
+	}
+
+	@SuppressWarnings("try")
+	private <T> Flux<T> subscribeInside(Flux<T> code, boolean replaces) {
+		return Flux.from((subscriber) -> {
+			OutsideSubscriber<T> outside = new OutsideSubscriber<>(Operators.toCoreSubscriber(subscriber),
+					wayBack(replaces));
+			try (RpcContext.Scope scope = replaces ? enter() : mark(this)) {
+				outside.subscribeTo(code.hide());
+			}
+		});
+	}
+
+	/** Return what gives this thread its current state again, from within a scope. */
+	private static Supplier<RpcContext.Scope> wayBack(boolean replaces) {
+		CallerScope outer = running.get();
+		if (!replaces) {
+			return () -> mark(outer);
+		}
+		CallerScope current = new CallerScope(ResolvedCaller.ANONYMOUS, ThreadLocals.capture(), null,
+				Start.OTHER_THREAD);
+		return () -> nest(current.enter(), mark(outer));
 	}
 
 	<A, B, R> BiFunction<A, B, R> biFunction(BiFunction<A, B, R> stage) {
-		CallerScope context = of(stage);
+		CallerScope context = forStage(stage);
 		return (first, second) -> context.get(() -> stage.apply(first, second));
 	}
 
@@ -82,7 +245,7 @@ public record CallerScope(ContextSnapshot threadLocals, @Nullable CallSpan trace
 	}
 
 	<A, B> BiConsumer<A, B> biConsumer(BiConsumer<A, B> stage) {
-		CallerScope context = of(stage);
+		CallerScope context = forStage(stage);
 		return (first, second) -> context.run(() -> stage.accept(first, second));
 	}
 
@@ -96,40 +259,37 @@ public record CallerScope(ContextSnapshot threadLocals, @Nullable CallSpan trace
 		return () -> run(stage);
 	}
 
-	/**
-	 * Create a publisher and subscribe to it in this context. Its results are emitted
-	 * without the context, because they may be shared with other callers.
-	 */
-	public <T> Flux<T> defer(Supplier<Publisher<T>> results, Scheduler delivery) {
-		return Flux.<T>from((subscriber) -> run(() -> results.get().subscribe(subscriber))).hide().publishOn(delivery);
-	}
-
 	// A cached Mono, for example, gives the result to the subscribers of other callers
-	private CallerScope of(Object stage) {
+	private CallerScope forStage(Object stage) {
 		return ADAPTERS.stream().anyMatch(stage.getClass().getName()::startsWith) ? NONE : this;
 	}
 
-	private void run(Runnable stage) {
+	private void run(Runnable code) {
 		get(() -> {
-			stage.run();
+			code.run();
 			return null;
 		});
 	}
 
 	@SuppressWarnings("try")
-	private <R> R get(Supplier<R> stage) {
-		CallerScope outer = running.get();
-		running.set(this);
-		RpcContext other = RpcContext.handled();
-		try (RpcContext.Scope mdc = (other != null && other != this.handled) ? CallLabels.hideMdc()
-				: CallLabels.saveMdc();
-				ContextSnapshot.Scope scope = this.threadLocals.setThreadLocals();
-				RpcContext.Scope traced = (this.trace != null) ? this.trace.makeCurrent() : null) {
-			return stage.get();
+	private <R> R get(Supplier<R> code) {
+		try (RpcContext.Scope scope = enter()) {
+			return code.get();
 		}
-		finally {
-			running.set(outer);
-		}
+	}
+
+	/** The state of the thread on which the caller was resolved. */
+	private enum Start {
+
+		/** It had exactly the values of the scope. */
+		UNCHANGED,
+
+		/** It worked for the caller, but some values differed. */
+		OWN_THREAD,
+
+		/** It worked for another caller, or for none. */
+		OTHER_THREAD
+
 	}
 
 }

@@ -53,6 +53,8 @@ public final class ContextWarnings {
 
 	private final AtomicBoolean reportedHidden = new AtomicBoolean();
 
+	private final AtomicBoolean reportedResubscription = new AtomicBoolean();
+
 	private volatile boolean reportedArgument;
 
 	/**
@@ -98,6 +100,17 @@ public final class ContextWarnings {
 					+ "the token, request id and deadline of the call that produced this result. If other callers "
 					+ "share the result, return a Mono from the contract's method, which takes them from its "
 					+ "subscriber, or set 'rpcnet.client.token.relay-from=explicit'", route);
+		}
+	}
+
+	/** Warn once that a publisher has lost the caller that it had found on a thread. */
+	public void warnOfResubscription(String route) {
+		if (!this.reportedResubscription.getAndSet(true)) {
+			logger.warn(
+					"'{}' is called anonymously, although an earlier subscription to the same Mono or Flux had the token or "
+							+ "the RpcCallLocal values of its thread. If this is a retry, add "
+							+ "contextWrite(RpcContext.capture()::putInto) to the call",
+					route);
 		}
 	}
 

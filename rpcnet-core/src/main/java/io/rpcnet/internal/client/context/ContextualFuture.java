@@ -18,7 +18,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallTracer;
-import io.rpcnet.internal.security.HiddenCaller;
+import io.rpcnet.internal.credentials.CallerSource;
 
 /**
  * The future of a typed client. Each stage runs in the context that was current when the
@@ -58,7 +58,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	}
 
 	private CallerScope context() {
-		return CallerScope.capture(this.tracer);
+		return CallerScope.ofThread(CallerSource.THREAD, null, this.tracer);
 	}
 
 	/**
@@ -69,7 +69,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	private CompletableFuture<Void> completion() {
 		CompletableFuture<Void> completion = new CompletableFuture<>();
 		// If this future completes meanwhile, attaching a stage also runs its dependents
-		try (RpcContext.Scope hidden = HiddenCaller.open()) {
+		try (RpcContext.Scope hidden = CallerScope.hide()) {
 			super.whenComplete((value, failure) -> completion.complete(null));
 		}
 		return completion;
@@ -107,7 +107,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@SuppressWarnings("try")
 	public boolean cancel(boolean interrupt) {
 		boolean cancelled;
-		try (RpcContext.Scope hidden = HiddenCaller.open()) {
+		try (RpcContext.Scope hidden = CallerScope.hide()) {
 			cancelled = super.cancel(interrupt);
 		}
 		if (cancelled && this.call != null) {

@@ -1,0 +1,123 @@
+package io.rpcnet.internal.client;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.core.ReactiveAdapter;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Scheduler;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.RpcContext;
+import io.rpcnet.internal.call.Coroutines;
+import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.call.SpreadHandles;
+import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.client.context.FutureThreads;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.thread.RpcScheduler;
+
+/**
+ * The fallback of one call.
+ *
+ * @param scope has the caller of the call
+ * @param consumed the number of streams and files that cannot be read again, which all
+ * subscriptions with these arguments share
+ */
+record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerScope scope,
+		AtomicInteger consumed) {
+
+	/** Create the fallback of a blocking call on this thread. */
+	static FallbackCall blocking(ClientFallback fallback, Invocation invocation) {
+		ClientMethod method = invocation.method();
+		CallerScope scope = CallerScope.ofThread(method.callers(), method.contextArgument(invocation.arguments()),
+				method.tracer());
+		return new FallbackCall(fallback, method, invocation.arguments(), scope, countConsumed(invocation));
+	}
+
+	/** Make a call with one result for each subscription. */
+	static Mono<Object> single(ClientFallback fallback, Invocation invocation,
+			Function<Invocation, Mono<Object>> remote) {
+		AtomicInteger consumed = countConsumed(invocation);
+		return Mono.deferContextual((reactor) -> {
+			FallbackCall call = of(fallback, invocation, reactor, consumed);
+			return remote.apply(invocation.with(call))
+				.onErrorResume(call::appliesTo, (failure) -> call.respond(failure).next());
+		});
+	}
+
+	/** Make a call with many results for each subscription. */
+	static Flux<Object> many(ClientFallback fallback, Invocation invocation) {
+		AtomicInteger consumed = countConsumed(invocation);
+		return Flux.deferContextual((reactor) -> {
+			FallbackCall call = of(fallback, invocation, reactor, consumed);
+			AtomicBoolean emitted = new AtomicBoolean();
+			return ClientMethodFlux.of(invocation.with(call))
+				.doOnNext((item) -> emitted.setRelease(true))
+				.onErrorResume((failure) -> !emitted.get() && call.appliesTo(failure), call::respond);
+		});
+	}
+
+	private static FallbackCall of(ClientFallback fallback, Invocation invocation, ContextView reactor,
+			AtomicInteger consumed) {
+		return new FallbackCall(fallback, invocation.method(), invocation.arguments(),
+				invocation.method().scope(invocation.arguments(), reactor), consumed);
+	}
+
+	/** Replace a stream argument by one that records its use. */
+	private static AtomicInteger countConsumed(Invocation invocation) {
+		AtomicInteger consumed = new AtomicInteger();
+		@Nullable Object[] arguments = invocation.arguments();
+		ContractMethod.Stream stream = invocation.method().contractMethod().stream();
+		Object items = (stream != null) ? arguments[stream.position()] : null;
+		if (stream != null && items != null) {
+			arguments[stream.position()] = stream.adapter()
+				.fromPublisher(Flux.from(Publishers.of(stream.adapter(), items)).doFirst(consumed::incrementAndGet));
+		}
+		return consumed;
+	}
+
+	boolean appliesTo(Throwable failure) {
+		return ClientFallback.reason(failure) != null && this.consumed.get() == 0;
+	}
+
+	/** Invoke the fallback of a blocking method, and return its result. */
+	@SuppressWarnings("try")
+	@Nullable Object respondNow(Throwable failure) throws Throwable {
+		try (RpcContext.Scope entered = this.scope.enterHere()) {
+			return invoke(failure);
+		}
+	}
+
+	private Flux<Object> respond(Throwable failure) {
+		Scheduler delivery = (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
+				? FutureThreads.scheduler() : RpcScheduler.CALLS.get();
+		return this.scope.defer(() -> results(failure).contextWrite(this.scope::putInto), delivery);
+	}
+
+	private @Nullable Object invoke(Throwable failure) throws Throwable {
+		return AopUtils.invokeJoinpointUsingReflection(this.fallback.create(this.method, failure),
+				this.method.contractMethod().javaMethod(), this.arguments);
+	}
+
+	private Flux<Object> results(Throwable failure) {
+		ContractMethod called = this.method.contractMethod();
+		ReactiveAdapter adapter = called.result().adapter();
+		try {
+			Mono<Object> returned = (called.result().style() == ResultStyle.SUSPENDING)
+					? Coroutines.call(SpreadHandles.of(called.javaMethod(), this.fallback.create(this.method, failure)),
+							this.arguments.clone())
+					: Mono.justOrEmpty(invoke(failure));
+			return (adapter != null) ? returned.flatMapMany((value) -> Publishers.of(adapter, value)) : returned.flux();
+		}
+		catch (Throwable ex) {
+			return Flux.error(ex);
+		}
+	}
+
+}

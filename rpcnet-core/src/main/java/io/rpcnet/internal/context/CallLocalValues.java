@@ -1,0 +1,58 @@
+package io.rpcnet.internal.context;
+
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.RpcCallLocal;
+import io.rpcnet.RpcContext;
+
+/**
+ * The values of all {@link RpcCallLocal} beans, as context propagation carries them.
+ *
+ * @param byBean the values; empty if the application has removed them
+ * @param call the incoming call whose code has these values, or null. They do not count
+ * for any other call
+ * @param propagated whether the thread got the values from that call, and has not only
+ * made its context current
+ */
+public record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable RpcContext call, boolean propagated) {
+
+	/** Return the values in a Reactor context, or null if it has none. */
+	public static @Nullable CallLocalValues in(ContextView context) {
+		return context.getOrDefault(RpcCallLocal.class, null);
+	}
+
+	/** Return the values in a Reactor context by bean. */
+	public static Map<RpcCallLocal<?>, Object> byBean(ContextView context) {
+		CallLocalValues values = in(context);
+		return (values != null) ? values.byBean : Map.of();
+	}
+
+	/**
+	 * Replace the values in a Reactor context. The application may have its own accessor
+	 * for one of the thread-locals, so this also replaces the entry of that accessor.
+	 */
+	@SuppressWarnings("try")
+	public Context replaceIn(Context context) {
+		if (CallLocalAccessor.isUnused()) {
+			return context;
+		}
+		Map<RpcCallLocal<?>, Object> before = byBean(context);
+		if (before.equals(this.byBean)) {
+			return context.put(RpcCallLocal.class, this);
+		}
+		try (RpcContext.Scope scope = ThreadLocals.add(Context.of(RpcCallLocal.class, this))) {
+			return ThreadLocals.removeFrom(context, before::containsValue).putAll(captureEntries().readOnly());
+		}
+	}
+
+	/** Return the entries of all accessors for these values, which the thread has. */
+	Context captureEntries() {
+		return ThreadLocals.capture((value) -> this.byBean.values().stream().anyMatch(value::equals))
+			.put(RpcCallLocal.class, this);
+	}
+
+}

@@ -1,0 +1,479 @@
+package io.rpcnet.identity;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.micrometer.context.ContextRegistry;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.MDC;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.annotation.Order;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.ReactiveSecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.util.StringUtils;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Hooks;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+import reactor.util.retry.Retry;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcCallLocal;
+import io.rpcnet.RpcContext;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.client.NodeAnswer;
+import io.rpcnet.client.RpcBroadcast;
+import io.rpcnet.client.RpcClient;
+import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.client.RpcFallback;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/**
+ * The client's side of {@link CallIdentityTests}: attempts, interceptors, fallbacks,
+ * stages and broadcasts have the caller of their call, also on the thread of another
+ * user.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+@ParameterizedClass(name = "automatic propagation: {0}")
+@ValueSource(booleans = { false, true })
+class OutgoingCallerTests {
+
+	private static final String ADA = "ada of ada-ltd";
+
+	private static final String BOB = "bob of bob-ltd";
+
+	private static final String NOBODY = "null of null";
+
+	private static final ThreadLocal<String> tenant = new ThreadLocal<>();
+
+	private static final ThreadLocal<String> locale = new ThreadLocal<>();
+
+	private static final List<String> intercepted = new CopyOnWriteArrayList<>();
+
+	/** The number of attempts that still fail. */
+	private static final AtomicInteger failures = new AtomicInteger();
+
+	private static volatile Function<RpcContext, String> handler;
+
+	private static volatile Supplier<String> fallback;
+
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.withTls();
+
+	private static Application app;
+
+	@Parameter
+	private boolean auto;
+
+	@BeforeAll
+	static void start() {
+		ContextRegistry.getInstance().registerThreadLocalAccessor("locale", locale);
+		app = nodes
+			.start(Application.class, "--rpcnet.dev.enabled=true", "--rpcnet.dev.directory=" + nodes.newDirectory(),
+					"--rpcnet.client.timeout=1m", "--rpcnet.client.wait-for-worker=1m",
+					"--rpcnet.client.token.relay=true",
+					"--rpcnet.client.contracts[caller.Explicit].token.relay-from=explicit")
+			.getBean(Application.class);
+	}
+
+	@BeforeEach
+	void reset() {
+		intercepted.clear();
+		failures.set(0);
+		fallback = OutgoingCallerTests::current;
+		if (this.auto) {
+			Hooks.enableAutomaticContextPropagation();
+		}
+	}
+
+	@AfterEach
+	void disablePropagation() {
+		Hooks.disableAutomaticContextPropagation();
+	}
+
+	@AfterAll
+	static void stop() {
+		ContextRegistry.getInstance().removeThreadLocalAccessor("locale");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 0", "false, 4", "true, 0", "true, 4" })
+	void capturedCallerAppliesToEachStyleOnAnotherUsersThread(boolean explicit, int failing) {
+		Styles client = explicit ? app.explicit : app.accounts;
+		Map.of(ADA, as("ada", RpcContext::capture), NOBODY, RpcContext.capture()).forEach((expected, caller) -> {
+			failures.set(failing);
+			intercepted.clear();
+			assertThat(as("bob", () -> inEachStyle(client, caller))).containsOnly(expected);
+			assertThat(intercepted).containsOnly(expected);
+		});
+	}
+
+	@Test
+	void fallbackOfAHandlersCallRunsAsItsCallerInAnotherHandler() {
+		String seen = inHandler("ada", (ada) -> onNewThread(() -> inHandler("bob", (bob) -> {
+			failures.set(4);
+			return Set.copyOf(inEachStyle(app.explicit, ada)) + ", then " + current();
+		})));
+		assertThat(seen).isEqualTo("[%s], then %s", ADA, BOB);
+	}
+
+	@Test
+	void handlersContextDoesNotMixWithTheValuesOfAnotherThread() {
+		assertThat(inHandler("ada",
+				(ada) -> onNewThread(() -> as("bob", () -> app.accounts.mono().contextWrite(ada::putInto).block()))))
+			.isEqualTo(ADA);
+	}
+
+	@Test
+	void fallbackKeepsOnlyItsCallersLocale() {
+		fallback = () -> String.valueOf(locale.get());
+		RpcContext ada = as("ada", RpcContext::capture);
+		failures.set(8);
+		assertThat(as("ada", () -> inEachStyle(app.accounts, ada))).containsOnly("ada's");
+		assertThat(as("bob", () -> inEachStyle(app.accounts, ada))).containsOnly("null");
+	}
+
+	@Test
+	void fallbackCanChangeTheTenantOfItsCalls() {
+		fallback = () -> {
+			tenant.set("shared");
+			return app.accounts.blocking(null);
+		};
+		RpcContext ada = as("ada", RpcContext::capture);
+		failures.set(1);
+		assertThat(as("bob", () -> app.accounts.blocking(ada) + ", " + current())).isEqualTo("ada of shared, " + BOB);
+	}
+
+	@Test
+	void changesOfABlockingFallbackStayOnItsCallersThread() {
+		fallback = () -> {
+			locale.set("changed");
+			return "";
+		};
+		failures.set(1);
+		assertThat(as("ada", () -> app.accounts.blocking(null) + locale.get())).isEqualTo("changed");
+	}
+
+	@Test
+	void fatalErrorOfAFallbackFailsTheFuture() {
+		fallback = () -> {
+			throw new NoClassDefFoundError();
+		};
+		failures.set(1);
+		assertThat(app.accounts.future(null)).failsWithin(SOON)
+			.withThrowableThat()
+			.withCauseInstanceOf(NoClassDefFoundError.class);
+	}
+
+	@Test
+	void userOfTheSubscriberIsAlsoThatOfInterceptorsAndTheFallback() {
+		Authentication ada = as("ada", () -> SecurityContextHolder.getContext().getAuthentication());
+		failures.set(1);
+		assertThat(as("bob",
+				() -> app.accounts.mono().contextWrite(ReactiveSecurityContextHolder.withAuthentication(ada)).block()))
+			.isEqualTo("ada of bob-ltd");
+		assertThat(intercepted).containsExactly("ada of bob-ltd");
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void interceptorsHaveTheMdcOfTheirCaller() {
+		try (MDC.MDCCloseable order = MDC.putCloseable("order", " for order 7")) {
+			as("ada", app.retried.advised()::block);
+			as("ada", () -> app.accounts.blocking(null));
+		}
+		assertThat(intercepted).containsOnly(ADA + " for order 7");
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void threadThatOnlyMakesAHandlersContextCurrentSendsTheReceivedTenant() {
+		assertThat(inHandler("ada", (ada) -> onNewThread(() -> {
+			try (RpcContext.Scope scope = ada.makeCurrent()) {
+				return app.accounts.blocking(null) + ", " + app.accounts.blocking(RpcContext.capture());
+			}
+		}))).isEqualTo(ADA + ", " + ADA);
+	}
+
+	@Test
+	void retriesOfASharedMonoKeepEachSubscriber() {
+		Mono<String> shared = as("eve", app.retried::advised);
+		Supplier<String> retried = () -> {
+			failures.set(2);
+			return shared.block();
+		};
+		assertThat(List.of(as("ada", retried), as("bob", retried), retried.get())).containsExactly(ADA, BOB, NOBODY);
+		assertThat(intercepted).containsExactly(ADA, ADA, ADA, BOB, BOB, BOB, NOBODY, NOBODY, NOBODY);
+	}
+
+	@Test
+	void ownRetryIsAnonymousAndWarnsOnceUnlessReactorPropagates(CapturedOutput output) {
+		int before = output.length();
+		failures.set(2);
+		assertThat(as("ada", () -> app.retried.plain().retryWhen(Retry.fixedDelay(2, Duration.ofMillis(1))).block()))
+			.isEqualTo(this.auto ? ADA : NOBODY);
+		assertThat(StringUtils.countOccurrencesOf(output.toString().substring(before),
+				"'caller.Retried.plain' is called anonymously"))
+			.isEqualTo(this.auto ? 0 : 1);
+	}
+
+	@Test
+	void inExplicitModeOnlyAPublisherThatHasFailedFailsAgain() {
+		Mono<String> shared = app.explicit.mono();
+		assertThat(shared.contextWrite(as("ada", RpcContext::capture)::putInto).block()).isEqualTo(ADA);
+		assertThat(shared.block()).isEqualTo(NOBODY);
+		assertThatIllegalStateException().isThrownBy(() -> as("bob", shared::block));
+		assertThatIllegalStateException().isThrownBy(shared::block)
+			.withMessageContaining("only the thread has a token");
+	}
+
+	@Test
+	void removedTenantStaysRemovedInStages() {
+		assertThat(inHandler("ada", (ada) -> {
+			tenant.remove();
+			return app.accounts.future(null)
+				.thenApplyAsync((first) -> first + ", " + app.accounts.blocking(null))
+				.join();
+		})).isEqualTo("ada of null, ada of null");
+	}
+
+	@Test
+	void stagesOfASharedFutureKeepTheirCallers() {
+		CompletableFuture<String> gate = new CompletableFuture<>();
+		CompletableFuture<String> shared = as("eve", () -> app.accounts.future(null).thenCompose((first) -> gate));
+		Supplier<CompletableFuture<String>> attach = () -> shared.thenApply((first) -> app.accounts.blocking(null));
+		List<CompletableFuture<String>> stages = List.of(as("ada", attach), as("bob", attach), attach.get());
+		as("eve", () -> gate.complete("open"));
+		assertThat(stages).map(CompletableFuture::join).containsExactly(ADA, BOB, NOBODY);
+	}
+
+	@Test
+	void broadcastKeepsItsCallerInItsFunctionAndInLaterCalls() {
+		Flux<String> shared = app.broadcast
+			.call(Accounts.class, (node) -> Flux.concat(Mono.just(current()), node.mono(), node.mono()))
+			.map(NodeAnswer::value);
+		RpcContext ada = as("ada", RpcContext::capture);
+		assertThat(as("bob", () -> shared.contextWrite(ada::putInto).collectList().block())).containsOnly(ADA);
+		assertThat(as("bob", () -> shared.collectList().block())).containsOnly(BOB);
+		assertThat(shared.collectList().block()).containsOnly(NOBODY);
+	}
+
+	private static List<String> inEachStyle(Styles client, RpcContext caller) {
+		return List.of(client.blocking(caller), client.future(caller).join(),
+				client.mono().contextWrite(caller::putInto).block(), client.stream(caller).blockLast());
+	}
+
+	private static String inHandler(String user, Function<RpcContext, String> code) {
+		handler = code;
+		return as(user, () -> app.retried.run(null));
+	}
+
+	private static String onNewThread(Supplier<String> code) {
+		return CompletableFuture.supplyAsync(code, (task) -> new Thread(task).start()).join();
+	}
+
+	private static <T> T as(String user, Supplier<T> code) {
+		tenant.set(user + "-ltd");
+		locale.set(user + "'s");
+		try {
+			return Tokens.as(Tokens.of(user, Tokens.Kind.PLAIN), code);
+		}
+		finally {
+			tenant.remove();
+			locale.remove();
+		}
+	}
+
+	private static String current() {
+		Authentication user = SecurityContextHolder.getContext().getAuthentication();
+		return ((user != null) ? user.getName() : null) + " of " + tenant.get();
+	}
+
+	interface Styles {
+
+		String blocking(RpcContext context);
+
+		CompletableFuture<String> future(RpcContext context);
+
+		Mono<String> mono();
+
+		Flux<String> stream(RpcContext context);
+
+	}
+
+	@RpcContract(name = "caller.Accounts")
+	interface Accounts extends Styles {
+
+	}
+
+	@RpcContract(name = "caller.Explicit")
+	interface Explicit extends Styles {
+
+	}
+
+	@RpcContract(name = "caller.Retried")
+	interface Retried {
+
+		@Retryable(delay = 1)
+		Mono<String> advised();
+
+		Mono<String> plain();
+
+		String run(RpcContext context);
+
+	}
+
+	static class Responder implements Accounts, Explicit {
+
+		@Override
+		public String blocking(RpcContext context) {
+			return fallback.get();
+		}
+
+		@Override
+		public CompletableFuture<String> future(RpcContext context) {
+			return CompletableFuture.completedFuture(blocking(context));
+		}
+
+		@Override
+		public Mono<String> mono() {
+			return Mono.fromSupplier(() -> blocking(null));
+		}
+
+		@Override
+		public Flux<String> stream(RpcContext context) {
+			return Flux.just(blocking(context));
+		}
+
+	}
+
+	@RpcService
+	static class Service extends Responder implements Retried {
+
+		@Override
+		public String blocking(RpcContext context) {
+			if (failures.getAndDecrement() > 0) {
+				throw new RpcException(RpcStatus.ABORTED, "The database restarts.");
+			}
+			return current();
+		}
+
+		@Override
+		public Mono<String> advised() {
+			return plain();
+		}
+
+		@Override
+		public Mono<String> plain() {
+			return Mono.just(blocking(null));
+		}
+
+		@Override
+		public String run(RpcContext context) {
+			return handler.apply(context);
+		}
+
+	}
+
+	static class CurrentTenant implements RpcCallLocal<String> {
+
+		@Override
+		public String get() {
+			return tenant.get();
+		}
+
+		@Override
+		public void set(String value) {
+			tenant.set(value);
+		}
+
+		@Override
+		public void send(String value, RpcContext.Builder call) {
+			call.metadata(Shop.TENANT, value);
+		}
+
+		@Override
+		public String receive(RpcContext call) {
+			return call.metadata().get(Shop.TENANT);
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableResilientMethods
+	@Import({ Service.class, CurrentTenant.class, Tokens.class })
+	static class Application {
+
+		@RpcClient
+		Accounts accounts;
+
+		@RpcClient
+		Explicit explicit;
+
+		@RpcClient
+		Retried retried;
+
+		@Autowired
+		RpcBroadcast broadcast;
+
+		@Bean
+		static RpcFallback<Accounts> accountsFallback() {
+			return (failure) -> new Responder();
+		}
+
+		@Bean
+		static RpcFallback<Explicit> explicitFallback() {
+			return (failure) -> new Responder();
+		}
+
+		@Bean
+		@Order(1)
+		static RpcClientInterceptor switchingThreads() {
+			return (call, chain) -> chain.proceed(call.context()).subscribeOn(Schedulers.parallel());
+		}
+
+		@Bean
+		@Order(2)
+		static RpcClientInterceptor recording() {
+			return (call, chain) -> {
+				intercepted.add(current() + Objects.toString(MDC.get("order"), ""));
+				return chain.proceed(call.context());
+			};
+		}
+
+	}
+
+}
