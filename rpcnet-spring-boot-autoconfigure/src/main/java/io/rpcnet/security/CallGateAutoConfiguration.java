@@ -31,6 +31,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.operations.view.CertificateReport;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CertificateCallers;
+import io.rpcnet.internal.security.JwtVerifier;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.security.TokenCallers;
 import io.rpcnet.internal.security.TokenConverters;
@@ -39,6 +40,7 @@ import io.rpcnet.internal.security.TokenReader;
 import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.security.review.MethodSecurity;
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.tls.RpcCertificates;
@@ -82,9 +84,9 @@ public final class CallGateAutoConfiguration {
 		TokenDecoder decoder = accepted.decoder().apply(validators.orderedStream().toList());
 		TokenReader reader = new TokenReader(settings, decoders.http(), own.rolePrefix(),
 				TokenConverters.find(own, decoders.http()));
-		return new TokenCallers(decoder, reader,
+		return new TokenCallers(new JwtVerifier(decoder, reader,
 				() -> RpcThreads.of(application.getClassLoader()).boundedElastic("rpcnet-tokens", THREADS, MAX_WAITING),
-				EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+				EventLoops::wallTime), RpcScheduler.BACKGROUND::get, EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
 	}
 
 	private static TokenDecoders decoders(ApplicationContext application, ApplicationBeans own) {

@@ -6,7 +6,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.oauth2.jwt.Jwt;
+
+import io.rpcnet.internal.wire.BearerToken;
 
 /**
  * Estimates how much heap a verified token takes, based on the sizes of objects in a
@@ -38,9 +39,10 @@ final class HeapSize {
 	/**
 	 * Estimate the size of a token and its voucher in bytes.
 	 */
-	static long of(Jwt token, VerifiedToken read, @Nullable String voucher) {
+	static long of(BearerToken token, TokenVerifier.Result result, @Nullable String voucher) {
 		// The caller also keeps the text of the token to relay it
-		long bytes = TOKEN + 2L * token.getTokenValue().length() + of(token.getClaims()) + of(token.getHeaders());
+		long bytes = TOKEN + 2L * token.length() + of(result.claims()) + of(result.headers());
+		VerifiedToken read = result.caller();
 		Authentication caller = read.authentication();
 		for (GrantedAuthority granted : caller.getAuthorities()) {
 			bytes += OTHER + of(granted.getAuthority());

@@ -5,7 +5,6 @@ import java.util.Map;
 
 import com.nimbusds.jose.util.X509CertUtils;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.oauth2.jwt.Jwt;
 
 /**
  * A caller whose token was verified.
@@ -26,8 +25,8 @@ record KnownCaller(Caller caller, @Nullable String voucher, @Nullable String thu
 	 * Return the thumbprint in a token, or null if it is bound to no certificate.
 	 * @see "RFC 8705, section 3.1"
 	 */
-	static @Nullable String thumbprintOf(Jwt token) {
-		Object thumbprint = (token.getClaim("cnf") instanceof Map<?, ?> proofs) ? proofs.get("x5t#S256") : null;
+	static @Nullable String thumbprintOf(Map<String, Object> claims) {
+		Object thumbprint = (claims.get("cnf") instanceof Map<?, ?> proofs) ? proofs.get("x5t#S256") : null;
 		return (thumbprint != null) ? thumbprint.toString() : null;
 	}
 

@@ -1,9 +1,6 @@
 package io.rpcnet.internal.security;
 
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -13,50 +10,44 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.oauth2.jwt.Jwt;
+import reactor.core.Disposable;
+import reactor.core.Disposables;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
-import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.jwt.TokenDecoder;
+import io.rpcnet.internal.security.TokenVerifier.Purpose;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Identifies callers by their tokens. A verified token is trusted for a minute and then
- * verified again, as the issuer may have replaced its keys, or a check of the application
- * may give another result. Thread-safe.
+ * Identifies callers by their tokens. Caches the results of a {@link TokenVerifier}, and checks what each token is bound to. Thread-safe.
  */
 public final class TokenCallers implements AutoCloseable {
 
 	/** No issuer makes longer tokens, and parsing one takes time. */
 	private static final int MAX_LENGTH = 16 * 1024;
 
-	private static final long RECHECK_AFTER = Duration.ofMinutes(1).toMillis();
+	private static final long TIDY_AFTER = Duration.ofMinutes(1).toMillis();
 
 	/** How long a verified token is trusted further when it cannot be verified again. */
 	private static final long EXTENSION = Duration.ofSeconds(10).toMillis();
 
-	/** How long a token without an expiry time may be extended. */
-	private static final long LIFE_WITHOUT_EXPIRY = Duration.ofMinutes(5).toMillis();
+	/** How long a token without an expiry time is kept once its recheck is due. */
+	private static final long KEPT_WITHOUT_EXPIRY = Duration.ofMinutes(4).toMillis();
 
 	/** The heap that a pending verification takes besides the text of the token. */
 	private static final int PENDING_BYTES = 1024;
 
-	private final TokenDecoder decoder;
+	private final TokenVerifier verifier;
 
-	private final Function<Jwt, Mono<VerifiedToken>> reader;
+	private final Supplier<Scheduler> background;
 
-	private final Scheduler threads;
-
-	/** Verifies known tokens again, so that a flood of new ones cannot lock them out. */
-	private final Scheduler recheckThreads;
+	private final Disposable.Swap tidyTask = Disposables.swap();
 
 	private final LongSupplier clock;
 
@@ -73,20 +64,17 @@ public final class TokenCallers implements AutoCloseable {
 	private volatile boolean requiresProof;
 
 	/**
-	 * Create a verifier.
-	 * @param reader reads the caller from a verified token
-	 * @param threads creates schedulers that run the decoder; they are disposed of with
-	 * this object
+	 * Create an empty cache.
+	 * @param verifier verifies tokens, and is closed with this object
+	 * @param background returns the scheduler that removes expired tokens
 	 * @param clock returns the time in milliseconds since 1970
 	 * @param memory the number of bytes of heap that verified tokens may take. Pending
 	 * ones may take another quarter of it
 	 */
-	public TokenCallers(TokenDecoder decoder, Function<Jwt, Mono<VerifiedToken>> reader, Supplier<Scheduler> threads,
+	public TokenCallers(TokenVerifier verifier, Supplier<Scheduler> background,
 			LongSupplier clock, long memory) {
-		this.decoder = decoder;
-		this.reader = reader;
-		this.threads = threads.get();
-		this.recheckThreads = threads.get();
+		this.verifier = verifier;
+		this.background = background;
 		this.clock = clock;
 		this.known = new KnownCallers(memory);
 		this.maxPendingBytes = memory / 4;
@@ -98,7 +86,7 @@ public final class TokenCallers implements AutoCloseable {
 	}
 
 	boolean readsDefaultClaims() {
-		return this.reader instanceof TokenReader own && own.readsDefaultClaims();
+		return this.verifier.readsDefaultClaims();
 	}
 
 	/**
@@ -116,13 +104,19 @@ public final class TokenCallers implements AutoCloseable {
 		return known.needsProof() && this.requiresProof;
 	}
 
+	/** Verify the token of an RPC call. */
+	Mono<KnownCaller> verify(BearerToken token, @Nullable X509Certificate certificate) {
+		return verify(token, certificate, Purpose.RPC);
+	}
+
 	/**
 	 * Verify a token. Concurrent calls with the same token share one verification.
 	 * @param certificate the verified certificate of the connection, or null without one
+	 * @param purpose applies unless the token was valid before
 	 * @return the caller, on any thread; an {@link RpcException} if the token is not
 	 * valid
 	 */
-	Mono<KnownCaller> verify(BearerToken token, @Nullable X509Certificate certificate) {
+	Mono<KnownCaller> verify(BearerToken token, @Nullable X509Certificate certificate, Purpose purpose) {
 		if (token.length() > MAX_LENGTH) {
 			return Mono.error(new RpcException(RpcStatus.UNAUTHENTICATED,
 					"The token is longer than %d characters.".formatted(MAX_LENGTH)));
@@ -130,20 +124,20 @@ public final class TokenCallers implements AutoCloseable {
 		if (token.length() == 0) {
 			return Mono.error(new RpcException(RpcStatus.UNAUTHENTICATED, "Only bearer authentication is supported."));
 		}
-		PendingKey key = new PendingKey(hash(token), certificate);
-		return Mono.defer(() -> this.pending.computeIfAbsent(key, (absent) -> start(key, token)))
+		PendingKey key = new PendingKey(token.sha256(), certificate);
+		return Mono.defer(() -> this.pending.computeIfAbsent(key, (absent) -> start(key, token, purpose)))
 			.filter((known) -> known.isFor(certificate))
 			.switchIfEmpty(Mono.error(() -> new RpcException(RpcStatus.UNAUTHENTICATED,
 					"The token is bound to a different certificate than the one that this connection uses.")))
 			.flatMap((known) -> lacksProof(known) ? Mono.error(DpopTokens.withoutProof()) : Mono.just(known));
 	}
 
-	private Mono<KnownCaller> start(PendingKey key, BearerToken token) {
+	private Mono<KnownCaller> start(PendingKey key, BearerToken token, Purpose purpose) {
 		int bytes = PENDING_BYTES + token.length();
 		boolean recheck = unexpired(token, key.certificate()) != null;
 		return Mono
 			.defer(() -> (this.pendingBytes.addAndGet(bytes) <= this.maxPendingBytes || recheck)
-					? decode(token, key.certificate(), recheck ? this.recheckThreads : this.threads)
+					? load(token, key.certificate(), recheck ? Purpose.RECHECK : purpose)
 					: Mono.error(TokenFailures.overloaded()))
 			.doOnError(RpcException.class, (failure) -> forgetIfRejected(token, key.certificate(), failure))
 			.doFinally((signal) -> {
@@ -153,11 +147,9 @@ public final class TokenCallers implements AutoCloseable {
 			.cache();
 	}
 
-	private Mono<KnownCaller> decode(BearerToken token, @Nullable X509Certificate certificate, Scheduler scheduler) {
-		return Mono.defer(() -> this.decoder.decode(token.reveal(), certificate))
-			.subscribeOn(scheduler)
-			.flatMap((jwt) -> read(jwt, scheduler).onErrorMap((failure) -> TokenFailures.ofConverter(failure, token))
-				.map((read) -> remember(token, jwt, read)))
+	private Mono<KnownCaller> load(BearerToken token, @Nullable X509Certificate certificate, Purpose purpose) {
+		return this.verifier.verify(token, certificate, purpose)
+			.map((result) -> remember(token, result))
 			.switchIfEmpty(Mono.error(TokenFailures::rejectedByApplication))
 			.onErrorResume((failure) -> {
 				RpcException mapped = TokenFailures.ofDecoder(failure, token);
@@ -165,21 +157,14 @@ public final class TokenCallers implements AutoCloseable {
 			});
 	}
 
-	// Reactive decoders respond on event loops, which converters must not block
-	private Mono<VerifiedToken> read(Jwt jwt, Scheduler scheduler) {
-		Mono<VerifiedToken> read = Mono.defer(() -> this.reader.apply(jwt));
-		return Schedulers.isInNonBlockingThread() ? read.subscribeOn(scheduler) : read;
-	}
-
-	private KnownCaller remember(BearerToken token, Jwt jwt, VerifiedToken read) {
-		long now = this.clock.getAsLong();
-		Instant expires = jwt.getExpiresAt();
-		long end = (expires != null) ? expires.toEpochMilli() : now + LIFE_WITHOUT_EXPIRY;
+	private KnownCaller remember(BearerToken token, TokenVerifier.Result result) {
+		VerifiedToken read = result.caller();
+		Instant expires = result.expiresAt();
+		long end = (expires != null) ? expires.toEpochMilli() : result.recheckAt() + KEPT_WITHOUT_EXPIRY;
 		Caller caller = new VerifiedCaller(read.authentication(), read.permissions(), token, null);
 		String voucher = caller.voucher();
 		return remember(token,
-				new KnownCaller(caller, voucher, KnownCaller.thumbprintOf(jwt), DpopTokens.isBound(jwt.getClaims()),
-						Math.min(end, now + RECHECK_AFTER), end, HeapSize.of(jwt, read, voucher)));
+				new KnownCaller(caller, voucher, KnownCaller.thumbprintOf(result.claims()), DpopTokens.isBound(result.claims()), Math.min(end, result.recheckAt()), end, HeapSize.of(token, result, voucher)));
 	}
 
 	private KnownCaller remember(BearerToken token, KnownCaller made) {
@@ -215,7 +200,7 @@ public final class TokenCallers implements AutoCloseable {
 	private void tidyLater() {
 		if (this.tidyScheduled.compareAndSet(false, true)) {
 			try {
-				this.threads.schedule(this::tidy, RECHECK_AFTER, TimeUnit.MILLISECONDS);
+				this.tidyTask.replace(this.background.get().schedule(this::tidy, TIDY_AFTER, TimeUnit.MILLISECONDS));
 			}
 			catch (RejectedExecutionException ex) {
 				// Too much to do: the next token tries again
@@ -233,24 +218,14 @@ public final class TokenCallers implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.threads.dispose();
-		this.recheckThreads.dispose();
-	}
-
-	private static ByteBuffer hash(BearerToken token) {
-		try {
-			return ByteBuffer.wrap(
-					MessageDigest.getInstance("SHA-256").digest(token.reveal().getBytes(StandardCharsets.ISO_8859_1)));
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("This JDK does not support SHA-256", ex);
-		}
+		this.tidyTask.dispose();
+		this.verifier.close();
 	}
 
 	/**
 	 * Identifies a pending verification.
 	 *
-	 * @param hash the SHA-256 hash of the token, for which no peer can create collisions
+	 * @param hash the SHA-256 hash of the token
 	 * @param certificate the verified certificate of the connection, or null without one
 	 */
 	private record PendingKey(ByteBuffer hash, @Nullable X509Certificate certificate) {

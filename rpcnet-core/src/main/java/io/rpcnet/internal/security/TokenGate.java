@@ -117,7 +117,7 @@ public final class TokenGate implements CallGate {
 		KnownCaller known = this.tokens.known(token, null);
 		// A handler must not continue on one of the few threads that verify tokens
 		Mono<KnownCaller> verified = (known != null) ? Mono.just(known)
-				: this.tokens.verify(token, null).publishOn(RpcScheduler.CALLS.get());
+				: this.tokens.verify(token, null, TokenVerifier.Purpose.HTTP).publishOn(RpcScheduler.CALLS.get());
 		return verified.flatMap((found) -> (found.needsProof() && dpopWithoutProof() != DpopWithoutProof.ACCEPT)
 				? Mono.error(DpopTokens.withoutProof()) : Mono.just(SingleCallCaller.of(found.caller())));
 	}

@@ -10,6 +10,6 @@ import org.springframework.security.core.Authentication;
  * @param authentication the Spring Security view of the caller
  * @param permissions the names of its permissions
  */
-record VerifiedToken(Authentication authentication, Set<String> permissions) {
+public record VerifiedToken(Authentication authentication, Set<String> permissions) {
 
 }

@@ -2,8 +2,11 @@ package io.rpcnet.internal.wire;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 
@@ -99,6 +102,16 @@ public final class BearerToken implements Comparable<BearerToken> {
 	 */
 	public String reveal() {
 		return new String(this.text, StandardCharsets.ISO_8859_1);
+	}
+
+	/** Return a hash for which no peer can create collisions. */
+	public ByteBuffer sha256() {
+		try {
+			return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(this.text));
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("This JDK does not support SHA-256", ex);
+		}
 	}
 
 	/**
