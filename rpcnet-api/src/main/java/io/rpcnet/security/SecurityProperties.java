@@ -1,5 +1,6 @@
 package io.rpcnet.security;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
@@ -30,18 +31,33 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param dpopWithoutProof Where DPoP-bound tokens are accepted as bearer tokens:
  * 'rpc-only', which token relay needs, 'accept' for RPC and HTTP, or 'reject' for
  * neither.
+ * @param introspection Verification of opaque tokens.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.security")
 public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValue("true") boolean enforce,
 		@DefaultValue Map<String, List<String>> identities, @DefaultValue List<String> directors,
-		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof) {
+		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof, @DefaultValue Introspection introspection) {
 
 	/**
 	 * Create an instance.
 	 */
 	@ConstructorBinding
 	public SecurityProperties {
+	}
+
+	/**
+	 * Create an instance without token introspection.
+	 * @param defaultRule the access rule for methods without an explicit rule, or null
+	 * for the default
+	 * @param enforce whether to reject calls that violate an access rule
+	 * @param identities the permissions by certificate identity
+	 * @param directors the names of the trusted directors
+	 * @param contracts the access rules by contract name
+	 * @param dpopWithoutProof where DPoP-bound tokens are accepted as bearer tokens
+	 */
+	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities, List<String> directors, Map<String, Contract> contracts, DpopWithoutProof dpopWithoutProof) {
+		this(defaultRule, enforce, identities, directors, contracts, dpopWithoutProof, new Introspection(IntrospectedTokens.NONE, Duration.ofSeconds(30), 50));
 	}
 
 	/**
@@ -69,6 +85,17 @@ public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValu
 	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities,
 			Map<String, Contract> contracts) {
 		this(defaultRule, enforce, identities, List.of(), contracts);
+	}
+
+	/**
+	 * Verification of opaque tokens.
+	 *
+	 * @param tokens Tokens to verify with the application's 'OpaqueTokenIntrospector': 'none', 'all', or 'non-jwt', which leaves JWTs to the JWT decoder.
+	 * @param cacheTime How long a node caches an introspected token, and therefore how long a revoked token can still start calls.
+	 * @param maxFailuresPerSecond Rejected or failed introspections of unknown tokens per second, after which a node rejects all unknown tokens. RPC calls and the HTTP gateway are counted separately.
+	 */
+	public record Introspection(@DefaultValue("none") IntrospectedTokens tokens, @DefaultValue("30s") Duration cacheTime, @DefaultValue("50") int maxFailuresPerSecond) {
+
 	}
 
 	/**

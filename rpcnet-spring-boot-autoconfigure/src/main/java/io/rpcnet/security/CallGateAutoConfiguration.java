@@ -37,6 +37,8 @@ import io.rpcnet.internal.security.TokenCallers;
 import io.rpcnet.internal.security.TokenConverters;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.security.TokenReader;
+import io.rpcnet.internal.security.TokenVerifier;
+import io.rpcnet.internal.security.introspection.IntrospectionFactory;
 import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.security.review.MethodSecurity;
 import io.rpcnet.internal.settings.JwtProperties;
@@ -72,10 +74,19 @@ public final class CallGateAutoConfiguration {
 	// Null when no token can be verified
 	@Bean
 	@Lazy
-	@Nullable TokenCallers rpcTokenVerifier(ApplicationContext application, ConfigurableListableBeanFactory beans,
+	@Nullable TokenCallers rpcTokenVerifier(SecurityProperties properties, ApplicationContext application, ConfigurableListableBeanFactory beans,
 			ObjectProvider<OAuth2TokenValidator<Jwt>> validators, ObjectProvider<LocalIssuer> localIssuer) {
 		JwtProperties settings = JwtProperties.of(application.getEnvironment());
 		ApplicationBeans own = new ApplicationBeans(beans);
+		TokenVerifier verifier = introspects(properties) ? new IntrospectionFactory(beans, properties.introspection(), settings).create(httpTokens(application, own), () -> jwtVerifier(application, own, settings, validators, localIssuer), EventLoops::wallTime) : jwtVerifier(application, own, settings, validators, localIssuer);
+		return (verifier != null) ? new TokenCallers(verifier, RpcScheduler.BACKGROUND::get, EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
+	}
+
+	private static boolean introspects(SecurityProperties properties) {
+		return properties.introspection().tokens() != IntrospectedTokens.NONE;
+	}
+
+	private static @Nullable TokenVerifier jwtVerifier(ApplicationContext application, ApplicationBeans own, JwtProperties settings, ObjectProvider<OAuth2TokenValidator<Jwt>> validators, ObjectProvider<LocalIssuer> localIssuer) {
 		TokenDecoders decoders = decoders(application, own);
 		TokenDecoders.Accepted accepted = decoders.find(settings, localIssuer.getIfAvailable());
 		if (accepted == null) {
@@ -84,15 +95,20 @@ public final class CallGateAutoConfiguration {
 		TokenDecoder decoder = accepted.decoder().apply(validators.orderedStream().toList());
 		TokenReader reader = new TokenReader(settings, decoders.http(), own.rolePrefix(),
 				TokenConverters.find(own, decoders.http()));
-		return new TokenCallers(new JwtVerifier(decoder, reader,
+		return new JwtVerifier(decoder, reader,
 				() -> RpcThreads.of(application.getClassLoader()).boundedElastic("rpcnet-tokens", THREADS, MAX_WAITING),
-				EventLoops::wallTime), RpcScheduler.BACKGROUND::get, EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
+				EventLoops::wallTime);
 	}
 
 	private static TokenDecoders decoders(ApplicationContext application, ApplicationBeans own) {
+		HttpTokens http = httpTokens(application, own);
+		return own.decoders((http != null) ? http : HttpTokens.NONE, http != null);
+	}
+
+	// Null unless this is a web application
+	private static @Nullable HttpTokens httpTokens(ApplicationContext application, ApplicationBeans own) {
 		boolean reactive = application instanceof ReactiveWebApplicationContext;
-		boolean web = reactive || application instanceof WebApplicationContext;
-		return own.decoders(web ? own.httpTokens(reactive) : HttpTokens.NONE, web);
+		return (reactive || application instanceof WebApplicationContext) ? own.httpTokens(reactive) : null;
 	}
 
 	@Bean
@@ -117,6 +133,9 @@ public final class CallGateAutoConfiguration {
 			ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates) {
 		ApplicationBeans own = new ApplicationBeans(beans);
 		Supplier<@Nullable String> issuer = () -> {
+			if (introspects(properties)) {
+				return (properties.introspection().tokens() == IntrospectedTokens.ALL) ? "the introspector" : "the introspector or the JWT decoder";
+			}
 			TokenDecoders.Accepted accepted = decoders(application, own)
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
 			return (accepted != null) ? accepted.issuer() : null;

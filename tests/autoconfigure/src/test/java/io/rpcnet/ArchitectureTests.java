@@ -65,7 +65,7 @@ class ArchitectureTests {
 			Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
 			Set.of("client", "server", "cloud"), Set.of("server.route", "client.context", "client.settings"),
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
-			Set.of("balancer.strategy"), Set.of("balancer.node"), Set.of("balancer.discovery", "security.review"),
+			Set.of("balancer.strategy"), Set.of("balancer.node"), Set.of("balancer.discovery", "security.review", "security.introspection"),
 			Set.of("readiness", "schema", "dev"), Set.of("connection", "cluster"),
 			Set.of("connection.control", "cluster.metadata"), Set.of("frame", "gossip", "credentials"),
 			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.jackson", "call", "tls", "jwt"),
@@ -88,6 +88,7 @@ class ArchitectureTests {
 			CallPoliciesFactory: the policies that a refresh changes
 			ClientRuntimeFactory: the parts that outgoing calls share
 			ContractSchemas: the writer of a contract's description
+			IntrospectionFactory: the verifier of opaque tokens
 			MembershipFactory: the membership
 			NodeConnectionsFactory: the connections to other nodes
 			NodeManagementFactory: the views and actions of operators

@@ -28,6 +28,12 @@ import io.rpcnet.internal.settings.OwnBeans;
  */
 public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 
+	/** The type of an introspector for servlet applications. */
+	public static final String INTROSPECTOR = "org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector";
+
+	/** The type of an introspector for reactive applications. */
+	public static final String REACTIVE_INTROSPECTOR = "org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector";
+
 	private static final String BOOT = "org.springframework.boot.";
 
 	private static final String OAUTH2 = "security.oauth2.";
@@ -44,6 +50,12 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 		}
 		// Of several beans, Spring returns the primary one, or fails with advice
 		return (names.size() == 1) ? this.beans.getBean(names.get(0)) : this.beans.getBeanProvider(type).getObject();
+	}
+
+	/** Return whether the application declares a bean, in this context or an ancestor. */
+	public boolean declares(Class<?> type) {
+		Function<ConfigurableListableBeanFactory, List<String>> search = declared(ResolvableType.forClass(type));
+		return !search.apply(OwnBeans.nearest(this.beans, search)).isEmpty();
 	}
 
 	private static Function<ConfigurableListableBeanFactory, List<String>> declared(ResolvableType type) {
@@ -63,9 +75,7 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 
 	/** Return whether the application verifies opaque tokens. */
 	public boolean hasIntrospector() {
-		String prefix = "org.springframework.security.oauth2.server.resource.introspection.";
-		return OptionalBeans.exist(this.beans, prefix + "OpaqueTokenIntrospector",
-				prefix + "ReactiveOpaqueTokenIntrospector");
+		return OptionalBeans.exist(this.beans, INTROSPECTOR, REACTIVE_INTROSPECTOR);
 	}
 
 	/** Return how a servlet or reactive web application treats tokens. */

@@ -39,6 +39,15 @@ public interface CallGate {
 	boolean verifiesTokens();
 
 	/**
+	 * Return whether a token is verified by introspection.
+	 * @param token the token
+	 * @return whether only {@link #authenticate} can find out what the token is bound to
+	 */
+	default boolean introspects(BearerToken token) {
+		return false;
+	}
+
+	/**
 	 * Verify the token of an HTTP request, whether or not rules are enforced.
 	 * @param token the token, which must not be bound to a certificate
 	 * @return the caller, on any thread; an {@link RpcException} if the token is not

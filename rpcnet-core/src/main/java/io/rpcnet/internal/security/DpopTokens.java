@@ -47,9 +47,22 @@ public final class DpopTokens {
 
 	/** Return the failure of a call that has a bound token, but no proof. */
 	public static RpcException withoutProof() {
-		return new RpcException(RpcStatus.UNAUTHENTICATED,
+		return new MissingProofException();
+	}
+
+	/** Return whether a failure is that of {@link #withoutProof()}. */
+	public static boolean lacksProof(RpcException failure) {
+		return failure instanceof MissingProofException;
+	}
+
+	private static final class MissingProofException extends RpcException {
+
+		private MissingProofException() {
+			super(RpcStatus.UNAUTHENTICATED,
 				"The token is bound to a key (DPoP), but the call has no verified proof of that key. "
 						+ "See '%s.dpop-without-proof'.".formatted(SecurityKeys.PREFIX));
+		}
+
 	}
 
 }

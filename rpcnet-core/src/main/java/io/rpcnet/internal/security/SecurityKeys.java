@@ -33,6 +33,8 @@ public final class SecurityKeys {
 
 	public static final String PREFIX = "rpcnet.security";
 
+	public static final String INTROSPECTION = "rpcnet.security.introspection";
+
 	private static final String CONTRACTS = "contracts";
 
 	private static final String METHODS = "methods";
@@ -40,7 +42,9 @@ public final class SecurityKeys {
 	private static final String PERMISSIONS = "permissions";
 
 	private static final List<String> SETTINGS = List.of("default-rule", "enforce", "identities", "directors",
-			"dpop-without-proof", CONTRACTS);
+			"dpop-without-proof", "introspection", CONTRACTS);
+
+	private static final List<String> INTROSPECTION_SETTINGS = List.of("tokens", "cache-time", "max-failures-per-second");
 
 	private final List<Written> written;
 
@@ -116,6 +120,9 @@ public final class SecurityKeys {
 		}
 		if (setting == null) {
 			throw unknown(property, PREFIX + "." + RelaxedName.of(elements.get(0)).nearest(SETTINGS));
+		}
+		if (setting.equals("introspection") && elements.size() > 1 && match(elements.get(1), INTROSPECTION_SETTINGS) == null) {
+			throw unknown(property, INTROSPECTION + "." + RelaxedName.of(elements.get(1)).nearest(INTROSPECTION_SETTINGS));
 		}
 		if (contracts && elements.size() > 1) {
 			String contract = new ConfigurableNames(AccessRules.CONTRACTS, "contracts that this node exports",

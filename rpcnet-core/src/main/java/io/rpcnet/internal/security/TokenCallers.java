@@ -85,6 +85,10 @@ public final class TokenCallers implements AutoCloseable {
 		this.requiresProof = requiresProof;
 	}
 
+	boolean introspects(BearerToken token) {
+		return token.length() > 0 && token.length() <= MAX_LENGTH && this.verifier.introspects(token);
+	}
+
 	boolean readsDefaultClaims() {
 		return this.verifier.readsDefaultClaims();
 	}
@@ -95,9 +99,13 @@ public final class TokenCallers implements AutoCloseable {
 	 * @param certificate the verified certificate of the connection, or null without one
 	 */
 	@Nullable KnownCaller known(BearerToken token, @Nullable X509Certificate certificate) {
+		KnownCaller found = cached(token);
+		return (found != null && found.isFor(certificate) && !lacksProof(found)) ? found : null;
+	}
+
+	private @Nullable KnownCaller cached(BearerToken token) {
 		KnownCaller found = this.known.get(token);
-		return (found != null && this.clock.getAsLong() < found.recheckAt() && found.isFor(certificate)
-				&& !lacksProof(found)) ? found : null;
+		return (found != null && this.clock.getAsLong() < found.recheckAt()) ? found : null;
 	}
 
 	private boolean lacksProof(KnownCaller known) {
@@ -148,6 +156,11 @@ public final class TokenCallers implements AutoCloseable {
 	}
 
 	private Mono<KnownCaller> load(BearerToken token, @Nullable X509Certificate certificate, Purpose purpose) {
+		// Calls that lack the key or certificate of a token must not flood its issuer
+		KnownCaller cached = cached(token);
+		if (cached != null && introspects(token)) {
+			return Mono.just(cached);
+		}
 		return this.verifier.verify(token, certificate, purpose)
 			.map((result) -> remember(token, result))
 			.switchIfEmpty(Mono.error(TokenFailures::rejectedByApplication))
@@ -185,9 +198,7 @@ public final class TokenCallers implements AutoCloseable {
 
 	// A caller without the certificate of a bound token must not evict its owner
 	private void forgetIfRejected(BearerToken token, @Nullable X509Certificate certificate, RpcException failure) {
-		boolean rejected = failure.status() == RpcStatus.UNAUTHENTICATED
-				|| failure.status() == RpcStatus.PERMISSION_DENIED;
-		if (rejected && unexpired(token, certificate) != null) {
+		if (TokenFailures.rejectsToken(failure) && unexpired(token, certificate) != null) {
 			this.known.remove(token);
 		}
 	}

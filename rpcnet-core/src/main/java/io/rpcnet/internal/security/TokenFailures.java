@@ -1,5 +1,7 @@
 package io.rpcnet.internal.security;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -31,7 +33,7 @@ import io.rpcnet.internal.wire.BearerToken;
  * Maps failures of the verification to what the caller receives. The caller gets no
  * message of a parser or of the application, and the log gets no token.
  */
-final class TokenFailures {
+public final class TokenFailures {
 
 	private static final Logger logger = LoggerFactory.getLogger(TokenCallers.class);
 
@@ -94,6 +96,33 @@ final class TokenFailures {
 				: ofApplication("the JWT converter", failure, token);
 	}
 
+	/** Map a failure of the introspector or of its converter. */
+	public static RpcException ofIntrospection(Throwable failure, BearerToken token) {
+		// The status of a call that the introspector has made is not about this token
+		if (failure instanceof RpcException own && own.requestId() == null && rejectsToken(own)) {
+			return own;
+		}
+		if (isRejection(failure)) {
+			logger.debug("A token was rejected by introspection: {}", Printable.text(describe(failure, token)));
+			return inactive();
+		}
+		warnings.warn("Tokens cannot be verified, because {} failed: {}", "introspection", describe(failure, token));
+		return introspectionUnavailable();
+	}
+
+	public static RpcException inactive() {
+		return new RpcException(RpcStatus.UNAUTHENTICATED, "The token is not accepted: it is unknown, expired or revoked, or the application has rejected its user.");
+	}
+
+	public static RpcException introspectionUnavailable() {
+		return new RpcException(RpcStatus.UNAVAILABLE, "The token cannot be verified now: the issuer is unavailable, or introspection has failed. See the log of the server for the cause.");
+	}
+
+	/** Return whether a token is invalid, as opposed to not verifiable now. */
+	public static boolean rejectsToken(RpcException failure) {
+		return failure.status() == RpcStatus.UNAUTHENTICATED || failure.status() == RpcStatus.PERMISSION_DENIED;
+	}
+
 	private static RpcException ofApplication(String part, Throwable failure, BearerToken token) {
 		if (failure instanceof RpcException known) {
 			return known;
@@ -134,7 +163,7 @@ final class TokenFailures {
 				"The token is not accepted: the application has rejected the token or its user.");
 	}
 
-	static RpcException overloaded() {
+	public static RpcException overloaded() {
 		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 				"Too many tokens are waiting to be verified: try again later.");
 	}
@@ -145,9 +174,9 @@ final class TokenFailures {
 			.collect(Collectors.joining(", caused by "));
 	}
 
-	// A parser may also quote only one segment
+	// A parser may also quote only one segment, and an HTTP client the encoded form
 	private static String withoutToken(String message, BearerToken token) {
-		String text = message.replace(token.reveal(), "(token)");
+		String text = message.replace(token.reveal(), "(token)").replace(URLEncoder.encode(token.reveal(), StandardCharsets.UTF_8), "(token)");
 		for (String segment : token.reveal().split("\\.", SEGMENTS)) {
 			text = (segment.length() >= SHORTEST_SEGMENT) ? text.replace(segment, "(token)") : text;
 		}

@@ -105,6 +105,11 @@ public final class TokenGate implements CallGate {
 		return this.tokens != null;
 	}
 
+	@Override
+	public boolean introspects(BearerToken token) {
+		return this.tokens != null && this.tokens.introspects(token);
+	}
+
 	boolean readsDefaultClaims() {
 		return this.tokens != null && this.tokens.readsDefaultClaims();
 	}
@@ -287,7 +292,9 @@ public final class TokenGate implements CallGate {
 
 		// A token that is not valid here may be valid on a node that this one calls
 		private Caller decide(String route, AccessRule rule, BearerToken sent, RpcException failure) {
-			if (!rule.isOpen()) {
+			// An outage or a flood must not make the owner of a valid token anonymous
+			boolean undecided = !TokenFailures.rejectsToken(failure) && introspects(sent) && !Contract.isBuiltIn(route);
+			if (!rule.isOpen() || undecided) {
 				reject(route, Caller.NOBODY, failure);
 			}
 			return new UnverifiedCaller(sent, failure);

@@ -69,7 +69,7 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 	@Override
 	public Mono<VerifiedToken> apply(Jwt token) {
 		return this.converter.apply(token)
-			.map((caller) -> new VerifiedToken(caller, Permissions.of(caller.getAuthorities(), prefix())));
+			.map((caller) -> VerifiedToken.of(caller, prefix()));
 	}
 
 	private String prefix() {

@@ -23,6 +23,11 @@ public interface TokenVerifier extends AutoCloseable {
 	 */
 	Mono<Result> verify(BearerToken token, @Nullable X509Certificate certificate, Purpose purpose);
 
+	/** Return whether a token is verified by introspection. */
+	default boolean introspects(BearerToken token) {
+		return false;
+	}
+
 	/** Return whether permissions come from the default claims of JWTs. */
 	boolean readsDefaultClaims();
 

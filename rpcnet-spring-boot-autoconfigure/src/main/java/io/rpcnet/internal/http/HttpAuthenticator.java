@@ -9,6 +9,7 @@ import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.DpopTokens;
 import io.rpcnet.internal.security.FilterChainCallers;
+import io.rpcnet.internal.security.TokenFailures;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.security.DpopWithoutProof;
 
@@ -39,16 +40,40 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 	 */
 	void requireProof(RequestHead head, @Nullable Caller user) {
 		boolean accepted = this.gate != null && this.gate.dpopWithoutProof() == DpopWithoutProof.ACCEPT;
-		BearerToken token = (head.token() != null || user == null) ? head.token() : user.token();
-		if (!accepted && !head.dpop() && DpopTokens.isBound(token)) {
+		if (!accepted && DpopTokens.isBound(unproven(head, user))) {
 			throw DpopTokens.withoutProof();
 		}
+	}
+
+	/**
+	 * Apply {@link #requireProof} to an opaque token, whose binding only its issuer can report. {@link #requireToken} includes this check.
+	 * @param user the caller that a filter chain has authenticated, or null
+	 * @return null without such a token. Otherwise, whether the token is valid, or an {@link RpcException} if it needs a proof or cannot be verified now
+	 */
+	@Nullable Mono<Boolean> introspect(RequestHead head, @Nullable Caller user) {
+		BearerToken token = unproven(head, user);
+		if (token == null || this.gate == null || !this.gate.introspects(token)) {
+			return null;
+		}
+		return this.gate.authenticate(token).hasElement().onErrorReturn((thrown) -> thrown instanceof RpcException failure && TokenFailures.rejectsToken(failure) && !DpopTokens.lacksProof(failure), false);
+	}
+
+	/** Return the token that a request uses without a proof, or null. */
+	private static @Nullable BearerToken unproven(RequestHead head, @Nullable Caller user) {
+		if (head.dpop()) {
+			return null;
+		}
+		return (head.token() != null || user == null) ? head.token() : user.token();
 	}
 
 	/** Return the authenticated caller, or an {@link RpcException}. */
 	Mono<Caller> require(HttpExchange exchange) {
 		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange)))
-			.doOnNext((caller) -> requireProof(exchange.head(), caller));
+			.flatMap((caller) -> {
+				requireProof(exchange.head(), caller);
+				Mono<Boolean> valid = introspect(exchange.head(), caller);
+				return (valid != null) ? valid.thenReturn(caller) : Mono.just(caller);
+			});
 	}
 
 	/** Return the caller that the bearer token identifies, or an {@link RpcException}. */

@@ -103,10 +103,18 @@ final class HttpCall {
 			Caller known = found.orElse(null);
 			authenticator.requireProof(this.head, known);
 			if (accept(known) || anonymous) {
-				return Mono.empty();
+				Mono<Boolean> valid = authenticator.introspect(this.head, known);
+				return (valid != null) ? valid.doOnNext(this::keepTokenIf) : Mono.empty();
 			}
 			return authenticator.requireToken(this.exchange).doOnNext(this::accept);
 		});
+	}
+
+	// A worker would introspect an invalid token again, within its limit for RPC calls
+	private void keepTokenIf(boolean valid) {
+		if (!valid) {
+			this.token = null;
+		}
 	}
 
 	/** Take a caller for that of the call. Return false if it cannot identify it. */

@@ -125,7 +125,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && this.opaqueTokens) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,
-					"The application accepts opaque tokens over HTTP, but RPC calls support only JWTs, so a relayed token identifies no user. Keep such calls on HTTP, or pass the user with an RpcCallLocal");
+					"The application accepts opaque tokens over HTTP, but RPC calls do not introspect them, so a relayed token identifies no user. Set '{}.tokens' to 'all'", SecurityKeys.INTROSPECTION);
 		}
 	}
 

@@ -1,0 +1,101 @@
+package io.rpcnet.internal.security.introspection;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.ProviderManager;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
+import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
+import org.springframework.security.oauth2.server.resource.authentication.OpaqueTokenAuthenticationProvider;
+import org.springframework.security.oauth2.server.resource.authentication.OpaqueTokenReactiveAuthenticationManager;
+import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
+import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenAuthenticationConverter;
+import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
+import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenAuthenticationConverter;
+import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector;
+import reactor.core.publisher.Mono;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.security.TokenFailures;
+import io.rpcnet.internal.wire.BearerToken;
+
+/**
+ * Authenticates an opaque token as a filter chain does, with the application's blocking or reactive beans. Both functions block. Needs Spring Security's library for resource servers.
+ *
+ * @param principals returns the principal of a token
+ * @param converter creates the authentication of a token and its principal
+ */
+record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> principals, BiFunction<String, OAuth2AuthenticatedPrincipal, Optional<Authentication>> converter) {
+
+	/** How long a call waits for an introspection. */
+	static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	static Introspector blocking(OpaqueTokenIntrospector introspector, @Nullable OpaqueTokenAuthenticationConverter converter) {
+		return new Introspector((token) -> Optional.ofNullable(introspector.introspect(token)), (token, principal) -> {
+			OpaqueTokenAuthenticationProvider provider = new OpaqueTokenAuthenticationProvider((same) -> principal);
+			if (converter != null) {
+				provider.setAuthenticationConverter(converter);
+			}
+			// The manager erases credentials, such as the password of the principal
+			return Optional.of(new ProviderManager(provider).authenticate(new BearerTokenAuthenticationToken(token)));
+		});
+	}
+
+	static Introspector reactive(ReactiveOpaqueTokenIntrospector introspector, @Nullable ReactiveOpaqueTokenAuthenticationConverter converter) {
+		return new Introspector((token) -> introspector.introspect(token).blockOptional(TIMEOUT), (token, principal) -> {
+			OpaqueTokenReactiveAuthenticationManager manager = new OpaqueTokenReactiveAuthenticationManager((same) -> Mono.just(principal));
+			if (converter != null) {
+				manager.setAuthenticationConverter(converter);
+			}
+			return manager.authenticate(new BearerTokenAuthenticationToken(token)).blockOptional(TIMEOUT);
+		});
+	}
+
+	/**
+	 * Authenticate a token.
+	 * @throws RpcException if the token is not valid, or cannot be verified now
+	 */
+	Introspected authenticate(BearerToken token) {
+		try {
+			String text = token.reveal();
+			OAuth2AuthenticatedPrincipal principal = this.principals.apply(text).orElseThrow(TokenFailures::inactive);
+			Authentication user = this.converter.apply(text, principal).filter(Authentication::isAuthenticated).orElseThrow(TokenFailures::inactive);
+			return new Introspected(user, principal.getAttributes());
+		}
+		catch (BadOpaqueTokenException ex) {
+			throw TokenFailures.inactive();
+		}
+		catch (Throwable ex) {
+			throw TokenFailures.ofIntrospection(ex, token);
+		}
+	}
+
+	/**
+	 * A valid token.
+	 *
+	 * @param user the result of the converter
+	 * @param attributes the result of the introspector, which the converter may have dropped
+	 */
+	record Introspected(Authentication user, Map<String, Object> attributes) {
+
+		private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
+
+		/** Return when the token expires, or null if it does not. */
+		@Nullable Instant expiresAt() {
+			Object time = this.attributes.get("exp");
+			if (time instanceof Number seconds) {
+				return Instant.ofEpochMilli(TimeUnit.SECONDS.toMillis(seconds.longValue()));
+			}
+			return (time instanceof Instant instant && instant.isBefore(LATEST)) ? instant : null;
+		}
+
+	}
+
+}
