@@ -148,7 +148,8 @@ public final class TokenCallers implements AutoCloseable {
 					? load(token, key.certificate(), recheck ? Purpose.RECHECK : purpose)
 					: Mono.error(TokenFailures.overloaded()))
 			.doOnError(RpcException.class, (failure) -> forgetIfRejected(token, key.certificate(), failure))
-			.doFinally((signal) -> {
+			// Before the result is emitted, so that no later call receives it
+			.doOnTerminate(() -> {
 				this.pending.remove(key);
 				this.pendingBytes.addAndGet(-bytes);
 			})
