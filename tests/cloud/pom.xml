@@ -38,6 +38,19 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<!-- Without Boot's module, which would configure every application. -->
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-oauth2-authorization-server</artifactId>
+			<scope>test</scope>
+			<exclusions>
+				<exclusion>
+					<!-- Its declaration would remove commons-logging from the classpath. -->
+					<groupId>org.springframework</groupId>
+					<artifactId>spring-core</artifactId>
+				</exclusion>
+			</exclusions>
+		</dependency>
+		<dependency>
 			<!-- Applications are servlet ones unless they say otherwise. -->
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-webflux</artifactId>

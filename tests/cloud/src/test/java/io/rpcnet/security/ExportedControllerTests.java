@@ -46,7 +46,7 @@ class ExportedControllerTests {
 			.isThrownBy(() -> start(Shop.class, "--rpcnet.security.default-rule=permit",
 					opaque + "introspection-uri=http://127.0.0.1:1", opaque + "client-id=shop",
 					opaque + "client-secret=test"))
-			.withMessageContaining("[unverified-tokens]")
+			.withMessageContainingAll("[unverified-tokens]", "'rpcnet.security.introspection.tokens'")
 			.withMessageNotContaining("[bypassed-filter-chain]");
 	}
 
