@@ -67,6 +67,30 @@
  * period of less than one day, the first token is also verified with the old keys. A
  * token with an unknown key causes an immediate refresh, at most every ten seconds. These
  * times do not apply to the keys of a decoder bean.
+ * <h2>Opaque tokens</h2>
+ * <p>
+ * With {@code rpcnet.security.introspection.tokens}, a web application uses the
+ * introspector of its web stack, or else the other type. Any other application prefers
+ * its own bean to that of Spring Boot, and then the blocking type. The converter bean
+ * must be blocking or reactive like the introspector. Changes to these properties need a
+ * restart.
+ * <ul>
+ * <li>A token is cached for {@code cache-time} from the start of its introspection, or
+ * until its {@code exp} attribute if that is earlier. An outage never extends this time.
+ * The {@code cnf} attribute binds a token as the claim of a JWT does.</li>
+ * <li>A {@code BadOpaqueTokenException} rejects the token, as do the exceptions that
+ * reject a JWT. Rejections are cached for ten seconds, and other failures for one second,
+ * for up to 10,000 tokens.</li>
+ * <li>Unknown tokens of RPC calls, unknown tokens of the HTTP gateway, and known tokens
+ * each have 16 concurrent introspections and a queue of 1,000. A token stays known until
+ * it is rejected or expires, or without {@code exp} for four minutes after its cache
+ * time. {@code max-failures-per-second} applies only to unknown tokens.</li>
+ * <li>A call whose token cannot be verified because of an outage or a limit fails, even
+ * if its method is open to any caller. Only built-in services, and attached workers that
+ * receive vouchers, treat the caller of an open method as anonymous instead.</li>
+ * <li>A voucher has the name and the authorities of the caller, but not the principal of
+ * the application.</li>
+ * </ul>
  * <h2>Audit events</h2>
  * <ul>
  * <li>{@code RPC_CALL_REFUSED} contains the route, the reason, and the caller's address

@@ -1,0 +1,12 @@
+rpcnet:
+  security:
+    introspection:
+      tokens: all # or non-jwt, to leave JWTs to the JWT decoder
+spring:
+  security:
+    oauth2:
+      resourceserver:
+        opaquetoken: # not needed with your own introspector
+          introspection-uri: https://id.example.com/oauth2/introspect
+          client-id: shop
+          client-secret: ${shop.introspection-secret}
