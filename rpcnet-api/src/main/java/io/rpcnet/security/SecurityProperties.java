@@ -37,7 +37,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("rpcnet.security")
 public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValue("true") boolean enforce,
 		@DefaultValue Map<String, List<String>> identities, @DefaultValue List<String> directors,
-		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof, @DefaultValue Introspection introspection) {
+		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof,
+		@DefaultValue Introspection introspection) {
 
 	/**
 	 * Create an instance.
@@ -56,8 +57,10 @@ public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValu
 	 * @param contracts the access rules by contract name
 	 * @param dpopWithoutProof where DPoP-bound tokens are accepted as bearer tokens
 	 */
-	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities, List<String> directors, Map<String, Contract> contracts, DpopWithoutProof dpopWithoutProof) {
-		this(defaultRule, enforce, identities, directors, contracts, dpopWithoutProof, new Introspection(IntrospectedTokens.NONE, Duration.ofSeconds(30), 50));
+	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities,
+			List<String> directors, Map<String, Contract> contracts, DpopWithoutProof dpopWithoutProof) {
+		this(defaultRule, enforce, identities, directors, contracts, dpopWithoutProof,
+				new Introspection(IntrospectedTokens.NONE, Duration.ofSeconds(30), 50));
 	}
 
 	/**
@@ -90,11 +93,16 @@ public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValu
 	/**
 	 * Verification of opaque tokens.
 	 *
-	 * @param tokens Tokens to verify with the application's 'OpaqueTokenIntrospector': 'none', 'all', or 'non-jwt', which leaves JWTs to the JWT decoder.
-	 * @param cacheTime How long a node caches an introspected token, and therefore how long a revoked token can still start calls.
-	 * @param maxFailuresPerSecond Rejected or failed introspections of unknown tokens per second, after which a node rejects all unknown tokens. RPC calls and the HTTP gateway are counted separately.
+	 * @param tokens Tokens to verify with the application's 'OpaqueTokenIntrospector':
+	 * 'none', 'all', or 'non-jwt', which leaves JWTs to the JWT decoder.
+	 * @param cacheTime How long a node caches an introspected token, and therefore how
+	 * long a revoked token can still start calls.
+	 * @param maxFailuresPerSecond Rejected or failed introspections of unknown tokens per
+	 * second, after which a node rejects all unknown tokens. RPC calls and the HTTP
+	 * gateway are counted separately.
 	 */
-	public record Introspection(@DefaultValue("none") IntrospectedTokens tokens, @DefaultValue("30s") Duration cacheTime, @DefaultValue("50") int maxFailuresPerSecond) {
+	public record Introspection(@DefaultValue("none") IntrospectedTokens tokens,
+			@DefaultValue("30s") Duration cacheTime, @DefaultValue("50") int maxFailuresPerSecond) {
 
 	}
 

@@ -74,19 +74,27 @@ public final class CallGateAutoConfiguration {
 	// Null when no token can be verified
 	@Bean
 	@Lazy
-	@Nullable TokenCallers rpcTokenVerifier(SecurityProperties properties, ApplicationContext application, ConfigurableListableBeanFactory beans,
-			ObjectProvider<OAuth2TokenValidator<Jwt>> validators, ObjectProvider<LocalIssuer> localIssuer) {
+	@Nullable TokenCallers rpcTokenVerifier(SecurityProperties properties, ApplicationContext application,
+			ConfigurableListableBeanFactory beans, ObjectProvider<OAuth2TokenValidator<Jwt>> validators,
+			ObjectProvider<LocalIssuer> localIssuer) {
 		JwtProperties settings = JwtProperties.of(application.getEnvironment());
 		ApplicationBeans own = new ApplicationBeans(beans);
-		TokenVerifier verifier = introspects(properties) ? new IntrospectionFactory(beans, properties.introspection(), settings).create(httpTokens(application, own), () -> jwtVerifier(application, own, settings, validators, localIssuer), EventLoops::wallTime) : jwtVerifier(application, own, settings, validators, localIssuer);
-		return (verifier != null) ? new TokenCallers(verifier, RpcScheduler.BACKGROUND::get, EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
+		TokenVerifier verifier = introspects(properties)
+				? new IntrospectionFactory(beans, properties.introspection(), settings).create(
+						httpTokens(application, own),
+						() -> jwtVerifier(application, own, settings, validators, localIssuer), EventLoops::wallTime)
+				: jwtVerifier(application, own, settings, validators, localIssuer);
+		return (verifier != null) ? new TokenCallers(verifier, RpcScheduler.BACKGROUND::get, EventLoops::wallTime,
+				Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
 	}
 
 	private static boolean introspects(SecurityProperties properties) {
 		return properties.introspection().tokens() != IntrospectedTokens.NONE;
 	}
 
-	private static @Nullable TokenVerifier jwtVerifier(ApplicationContext application, ApplicationBeans own, JwtProperties settings, ObjectProvider<OAuth2TokenValidator<Jwt>> validators, ObjectProvider<LocalIssuer> localIssuer) {
+	private static @Nullable TokenVerifier jwtVerifier(ApplicationContext application, ApplicationBeans own,
+			JwtProperties settings, ObjectProvider<OAuth2TokenValidator<Jwt>> validators,
+			ObjectProvider<LocalIssuer> localIssuer) {
 		TokenDecoders decoders = decoders(application, own);
 		TokenDecoders.Accepted accepted = decoders.find(settings, localIssuer.getIfAvailable());
 		if (accepted == null) {
@@ -134,7 +142,8 @@ public final class CallGateAutoConfiguration {
 		ApplicationBeans own = new ApplicationBeans(beans);
 		Supplier<@Nullable String> issuer = () -> {
 			if (introspects(properties)) {
-				return (properties.introspection().tokens() == IntrospectedTokens.ALL) ? "the introspector" : "the introspector or the JWT decoder";
+				return (properties.introspection().tokens() == IntrospectedTokens.ALL) ? "the introspector"
+						: "the introspector or the JWT decoder";
 			}
 			TokenDecoders.Accepted accepted = decoders(application, own)
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());

@@ -59,8 +59,8 @@ public final class DpopTokens {
 
 		private MissingProofException() {
 			super(RpcStatus.UNAUTHENTICATED,
-				"The token is bound to a key (DPoP), but the call has no verified proof of that key. "
-						+ "See '%s.dpop-without-proof'.".formatted(SecurityKeys.PREFIX));
+					"The token is bound to a key (DPoP), but the call has no verified proof of that key. "
+							+ "See '%s.dpop-without-proof'.".formatted(SecurityKeys.PREFIX));
 		}
 
 	}

@@ -41,7 +41,8 @@ public final class JwtVerifier implements TokenVerifier {
 	 * this object
 	 * @param clock returns the time in milliseconds since 1970
 	 */
-	public JwtVerifier(TokenDecoder decoder, Function<Jwt, Mono<VerifiedToken>> reader, Supplier<Scheduler> threads, LongSupplier clock) {
+	public JwtVerifier(TokenDecoder decoder, Function<Jwt, Mono<VerifiedToken>> reader, Supplier<Scheduler> threads,
+			LongSupplier clock) {
 		this.decoder = decoder;
 		this.reader = reader;
 		this.threads = threads.get();
@@ -55,7 +56,8 @@ public final class JwtVerifier implements TokenVerifier {
 		return Mono.defer(() -> this.decoder.decode(token.reveal(), certificate))
 			.subscribeOn(scheduler)
 			.flatMap((jwt) -> read(jwt, scheduler).onErrorMap((failure) -> TokenFailures.ofConverter(failure, token))
-				.map((read) -> new Result(read, jwt.getClaims(), jwt.getHeaders(), jwt.getExpiresAt(), this.clock.getAsLong() + RECHECK_AFTER)));
+				.map((read) -> new Result(read, jwt.getClaims(), jwt.getHeaders(), jwt.getExpiresAt(),
+						this.clock.getAsLong() + RECHECK_AFTER)));
 	}
 
 	// Reactive decoders respond on event loops, which converters must not block

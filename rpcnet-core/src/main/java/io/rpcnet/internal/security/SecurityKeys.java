@@ -44,7 +44,8 @@ public final class SecurityKeys {
 	private static final List<String> SETTINGS = List.of("default-rule", "enforce", "identities", "directors",
 			"dpop-without-proof", "introspection", CONTRACTS);
 
-	private static final List<String> INTROSPECTION_SETTINGS = List.of("tokens", "cache-time", "max-failures-per-second");
+	private static final List<String> INTROSPECTION_SETTINGS = List.of("tokens", "cache-time",
+			"max-failures-per-second");
 
 	private final List<Written> written;
 
@@ -121,8 +122,10 @@ public final class SecurityKeys {
 		if (setting == null) {
 			throw unknown(property, PREFIX + "." + RelaxedName.of(elements.get(0)).nearest(SETTINGS));
 		}
-		if (setting.equals("introspection") && elements.size() > 1 && match(elements.get(1), INTROSPECTION_SETTINGS) == null) {
-			throw unknown(property, INTROSPECTION + "." + RelaxedName.of(elements.get(1)).nearest(INTROSPECTION_SETTINGS));
+		if (setting.equals("introspection") && elements.size() > 1
+				&& match(elements.get(1), INTROSPECTION_SETTINGS) == null) {
+			throw unknown(property,
+					INTROSPECTION + "." + RelaxedName.of(elements.get(1)).nearest(INTROSPECTION_SETTINGS));
 		}
 		if (contracts && elements.size() > 1) {
 			String contract = new ConfigurableNames(AccessRules.CONTRACTS, "contracts that this node exports",

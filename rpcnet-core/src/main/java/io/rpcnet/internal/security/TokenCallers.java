@@ -25,7 +25,8 @@ import io.rpcnet.internal.security.TokenVerifier.Purpose;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Identifies callers by their tokens. Caches the results of a {@link TokenVerifier}, and checks what each token is bound to. Thread-safe.
+ * Identifies callers by their tokens. Caches the results of a {@link TokenVerifier}, and
+ * checks what each token is bound to. Thread-safe.
  */
 public final class TokenCallers implements AutoCloseable {
 
@@ -71,8 +72,7 @@ public final class TokenCallers implements AutoCloseable {
 	 * @param memory the number of bytes of heap that verified tokens may take. Pending
 	 * ones may take another quarter of it
 	 */
-	public TokenCallers(TokenVerifier verifier, Supplier<Scheduler> background,
-			LongSupplier clock, long memory) {
+	public TokenCallers(TokenVerifier verifier, Supplier<Scheduler> background, LongSupplier clock, long memory) {
 		this.verifier = verifier;
 		this.background = background;
 		this.clock = clock;
@@ -178,7 +178,9 @@ public final class TokenCallers implements AutoCloseable {
 		Caller caller = new VerifiedCaller(read.authentication(), read.permissions(), token, null);
 		String voucher = caller.voucher();
 		return remember(token,
-				new KnownCaller(caller, voucher, KnownCaller.thumbprintOf(result.claims()), DpopTokens.isBound(result.claims()), Math.min(end, result.recheckAt()), end, HeapSize.of(token, result, voucher)));
+				new KnownCaller(caller, voucher, KnownCaller.thumbprintOf(result.claims()),
+						DpopTokens.isBound(result.claims()), Math.min(end, result.recheckAt()), end,
+						HeapSize.of(token, result, voucher)));
 	}
 
 	private KnownCaller remember(BearerToken token, KnownCaller made) {

@@ -111,11 +111,13 @@ public final class TokenFailures {
 	}
 
 	public static RpcException inactive() {
-		return new RpcException(RpcStatus.UNAUTHENTICATED, "The token is not accepted: it is unknown, expired or revoked, or the application has rejected its user.");
+		return new RpcException(RpcStatus.UNAUTHENTICATED,
+				"The token is not accepted: it is unknown, expired or revoked, or the application has rejected its user.");
 	}
 
 	public static RpcException introspectionUnavailable() {
-		return new RpcException(RpcStatus.UNAVAILABLE, "The token cannot be verified now: the issuer is unavailable, or introspection has failed. See the log of the server for the cause.");
+		return new RpcException(RpcStatus.UNAVAILABLE,
+				"The token cannot be verified now: the issuer is unavailable, or introspection has failed. See the log of the server for the cause.");
 	}
 
 	/** Return whether a token is invalid, as opposed to not verifiable now. */
@@ -176,7 +178,8 @@ public final class TokenFailures {
 
 	// A parser may also quote only one segment, and an HTTP client the encoded form
 	private static String withoutToken(String message, BearerToken token) {
-		String text = message.replace(token.reveal(), "(token)").replace(URLEncoder.encode(token.reveal(), StandardCharsets.UTF_8), "(token)");
+		String text = message.replace(token.reveal(), "(token)")
+			.replace(URLEncoder.encode(token.reveal(), StandardCharsets.UTF_8), "(token)");
 		for (String segment : token.reveal().split("\\.", SEGMENTS)) {
 			text = (segment.length() >= SHORTEST_SEGMENT) ? text.replace(segment, "(token)") : text;
 		}

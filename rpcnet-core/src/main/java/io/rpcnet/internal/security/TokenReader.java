@@ -68,8 +68,7 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 
 	@Override
 	public Mono<VerifiedToken> apply(Jwt token) {
-		return this.converter.apply(token)
-			.map((caller) -> VerifiedToken.of(caller, prefix()));
+		return this.converter.apply(token).map((caller) -> VerifiedToken.of(caller, prefix()));
 	}
 
 	private String prefix() {

@@ -57,7 +57,8 @@ public interface TokenVerifier extends AutoCloseable {
 	 * @param expiresAt when it expires, or null if the issuer has not set a time
 	 * @param recheckAt when it must be verified again, in milliseconds since 1970
 	 */
-	record Result(VerifiedToken caller, Map<String, Object> claims, Map<String, Object> headers, @Nullable Instant expiresAt, long recheckAt) {
+	record Result(VerifiedToken caller, Map<String, Object> claims, Map<String, Object> headers,
+			@Nullable Instant expiresAt, long recheckAt) {
 
 	}
 

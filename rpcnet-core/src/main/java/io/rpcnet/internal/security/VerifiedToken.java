@@ -15,10 +15,12 @@ public record VerifiedToken(Authentication authentication, Set<String> permissio
 
 	/**
 	 * Return the caller with the permissions that its authorities grant.
-	 * @param prefix the prefix that rules may omit from an authority, or null for that of scopes
+	 * @param prefix the prefix that rules may omit from an authority, or null for that of
+	 * scopes
 	 */
 	public static VerifiedToken of(Authentication authentication, @Nullable String prefix) {
-		return new VerifiedToken(authentication, Permissions.of(authentication.getAuthorities(), Permissions.prefix(prefix)));
+		return new VerifiedToken(authentication,
+				Permissions.of(authentication.getAuthorities(), Permissions.prefix(prefix)));
 	}
 
 }

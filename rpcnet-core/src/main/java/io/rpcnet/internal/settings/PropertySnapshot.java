@@ -58,7 +58,8 @@ public final class PropertySnapshot {
 	}
 
 	public static boolean isRefreshable(String key) {
-		return isPolicy(key) || (key.startsWith("rpcnet.security.") && !key.startsWith("rpcnet.security.introspection."));
+		return isPolicy(key)
+				|| (key.startsWith("rpcnet.security.") && !key.startsWith("rpcnet.security.introspection."));
 	}
 
 	/** Return the most similar property if a key belongs to none, or else null. */

@@ -47,9 +47,11 @@ public final class HeapOfTokens {
 	private static double ratio(String claim, int values, int tokens) {
 		JwtProperties properties = JwtProperties.of(new MockEnvironment());
 		NimbusJwtDecoder decoder = NimbusJwtDecoder.withSecretKey(new SecretKeySpec(secret, "HmacSHA256")).build();
-		TokenCallers verifier = new TokenCallers(new JwtVerifier((token, certificate) -> Mono.fromCallable(() -> decoder.decode(token)),
-				new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), Schedulers::immediate, System::currentTimeMillis), Schedulers::immediate,
-				System::currentTimeMillis, Long.MAX_VALUE);
+		TokenCallers verifier = new TokenCallers(
+				new JwtVerifier((token, certificate) -> Mono.fromCallable(() -> decoder.decode(token)),
+						new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), Schedulers::immediate,
+						System::currentTimeMillis),
+				Schedulers::immediate, System::currentTimeMillis, Long.MAX_VALUE);
 		List<KnownCaller> known = new ArrayList<>();
 		verifier.verify(BearerToken.of(token(claim, values, 0)), null).block();
 		used();

@@ -51,7 +51,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for {@link TokenCallers} with opaque tokens. The issuer accepts those that begin with {@code ada}.
+ * Tests for {@link TokenCallers} with opaque tokens. The issuer accepts those that begin
+ * with {@code ada}.
  */
 class IntrospectedCallersTests {
 
@@ -82,8 +83,11 @@ class IntrospectedCallersTests {
 	}
 
 	private void use(IntrospectedTokens tokens) {
-		TokenVerifier verifier = new IntrospectionFactory(this.beans, new SecurityProperties.Introspection(tokens, Duration.ofSeconds(30), 50), JwtProperties.of(new MockEnvironment()))
-			.create(null, () -> new JwtVerifier((token, certificate) -> Mono.error(new BadJwtException("Forged")), (jwt) -> Mono.empty(), Schedulers::immediate, this.now::get), this.now::get);
+		TokenVerifier verifier = new IntrospectionFactory(this.beans,
+				new SecurityProperties.Introspection(tokens, Duration.ofSeconds(30), 50),
+				JwtProperties.of(new MockEnvironment()))
+			.create(null, () -> new JwtVerifier((token, certificate) -> Mono.error(new BadJwtException("Forged")),
+					(jwt) -> Mono.empty(), Schedulers::immediate, this.now::get), this.now::get);
 		this.callers = new TokenCallers(verifier, Schedulers::immediate, this.now::get, Long.MAX_VALUE);
 	}
 
@@ -102,7 +106,9 @@ class IntrospectedCallersTests {
 	}
 
 	private Mono<String> verify(String token, X509Certificate certificate, TokenVerifier.Purpose purpose) {
-		return this.callers.verify(BearerToken.of(token), certificate, purpose).map((known) -> known.caller().name()).onErrorResume(RpcException.class, (ex) -> Mono.just(ex.status().name()));
+		return this.callers.verify(BearerToken.of(token), certificate, purpose)
+			.map((known) -> known.caller().name())
+			.onErrorResume(RpcException.class, (ex) -> Mono.just(ex.status().name()));
 	}
 
 	private Mono<String> verify(String token) {
@@ -115,7 +121,10 @@ class IntrospectedCallersTests {
 	}
 
 	private Set<String> flood(String prefix, int count) {
-		return Flux.range(0, count).flatMap((number) -> verify(prefix + number)).collect(Collectors.toSet()).block(SOON);
+		return Flux.range(0, count)
+			.flatMap((number) -> verify(prefix + number))
+			.collect(Collectors.toSet())
+			.block(SOON);
 	}
 
 	@Test
@@ -212,13 +221,15 @@ class IntrospectedCallersTests {
 
 	@Test
 	void failedCallOfTheIntrospectorIsAnOutage() {
-		this.failure = new RpcException(RpcStatus.UNAUTHENTICATED, "Nested", RpcStatus.UNAUTHENTICATED.type(), false, "1", null);
+		this.failure = new RpcException(RpcStatus.UNAUTHENTICATED, "Nested", RpcStatus.UNAUTHENTICATED.type(), false,
+				"1", null);
 		assertThat(callAt(0, "ada")).isEqualTo("UNAVAILABLE");
 	}
 
 	@Test
 	void unresponsiveIssuerGetsSixteenRequestsAndCallsTimeOut() {
-		StepVerifier.withVirtualTime(() -> Flux.range(0, 1017).flatMap((number) -> verify("slow" + number), 1017).distinct())
+		StepVerifier
+			.withVirtualTime(() -> Flux.range(0, 1017).flatMap((number) -> verify("slow" + number), 1017).distinct())
 			.expectNext("RESOURCE_EXHAUSTED")
 			.then(() -> await().atMost(SOON).until(() -> this.introspections.get() == 16))
 			.thenAwait(Duration.ofSeconds(5))
@@ -231,7 +242,8 @@ class IntrospectedCallersTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "NON_JWT,eyJhbGciOiJub25lIn0.e30.forged,0", "ALL,eyJhbGciOiJub25lIn0.e30.forged,1", "NON_JWT,with.two.dots,1", "NON_JWT,a:b.c,1", "ALL,with space,0" })
+	@CsvSource({ "NON_JWT,eyJhbGciOiJub25lIn0.e30.forged,0", "ALL,eyJhbGciOiJub25lIn0.e30.forged,1",
+			"NON_JWT,with.two.dots,1", "NON_JWT,a:b.c,1", "ALL,with space,0" })
 	void formOfATokenDecidesWhetherItIsIntrospected(IntrospectedTokens tokens, String token, int expected) {
 		use(tokens);
 		assertThat(callAt(0, token)).isEqualTo("UNAUTHENTICATED");

@@ -52,13 +52,16 @@ class TokenCallersTests {
 
 	private final VirtualTimeScheduler threads = VirtualTimeScheduler.create();
 
-	private final TokenCallers verifier = new TokenCallers(new JwtVerifier(
-			(token, certificate) -> Mono.fromCallable(() -> decode(token))
+	private final TokenCallers verifier = new TokenCallers(
+			new JwtVerifier((token, certificate) -> Mono
+				.fromCallable(() -> decode(token))
 				.delaySubscription(this.answersAfter, this.threads),
-			(token) -> this.lookup.get()
-				.map((user) -> new VerifiedToken(new CallerAuthentication(token.getTokenValue(), token, List.of()),
-						Permissions.of(List.of(), ""))),
-			() -> this.threads, this::now), () -> this.threads, this::now, MEMORY);
+					(token) -> this.lookup.get()
+						.map((user) -> new VerifiedToken(
+								new CallerAuthentication(token.getTokenValue(), token, List.of()),
+								Permissions.of(List.of(), ""))),
+					() -> this.threads, this::now),
+			() -> this.threads, this::now, MEMORY);
 
 	private Duration answersAfter = Duration.ZERO;
 

@@ -46,16 +46,21 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 	}
 
 	/**
-	 * Apply {@link #requireProof} to an opaque token, whose binding only its issuer can report. {@link #requireToken} includes this check.
+	 * Apply {@link #requireProof} to an opaque token, whose binding only its issuer can
+	 * report. {@link #requireToken} includes this check.
 	 * @param user the caller that a filter chain has authenticated, or null
-	 * @return null without such a token. Otherwise, whether the token is valid, or an {@link RpcException} if it needs a proof or cannot be verified now
+	 * @return null without such a token. Otherwise, whether the token is valid, or an
+	 * {@link RpcException} if it needs a proof or cannot be verified now
 	 */
 	@Nullable Mono<Boolean> introspect(RequestHead head, @Nullable Caller user) {
 		BearerToken token = unproven(head, user);
 		if (token == null || this.gate == null || !this.gate.introspects(token)) {
 			return null;
 		}
-		return this.gate.authenticate(token).hasElement().onErrorReturn((thrown) -> thrown instanceof RpcException failure && TokenFailures.rejectsToken(failure) && !DpopTokens.lacksProof(failure), false);
+		return this.gate.authenticate(token)
+			.hasElement()
+			.onErrorReturn((thrown) -> thrown instanceof RpcException failure && TokenFailures.rejectsToken(failure)
+					&& !DpopTokens.lacksProof(failure), false);
 	}
 
 	/** Return the token that a request uses without a proof, or null. */
@@ -68,12 +73,11 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 
 	/** Return the authenticated caller, or an {@link RpcException}. */
 	Mono<Caller> require(HttpExchange exchange) {
-		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange)))
-			.flatMap((caller) -> {
-				requireProof(exchange.head(), caller);
-				Mono<Boolean> valid = introspect(exchange.head(), caller);
-				return (valid != null) ? valid.thenReturn(caller) : Mono.just(caller);
-			});
+		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange))).flatMap((caller) -> {
+			requireProof(exchange.head(), caller);
+			Mono<Boolean> valid = introspect(exchange.head(), caller);
+			return (valid != null) ? valid.thenReturn(caller) : Mono.just(caller);
+		});
 	}
 
 	/** Return the caller that the bearer token identifies, or an {@link RpcException}. */

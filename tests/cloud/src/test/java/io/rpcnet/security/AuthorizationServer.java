@@ -26,7 +26,8 @@ import org.springframework.web.client.RestClient;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * A Spring Authorization Server that issues reference tokens to the client {@code ada}. The {@code bound} scope binds a token to a key (DPoP).
+ * A Spring Authorization Server that issues reference tokens to the client {@code ada}.
+ * The {@code bound} scope binds a token to a key (DPoP).
  */
 @EnableAutoConfiguration
 class AuthorizationServer {
@@ -44,11 +45,15 @@ class AuthorizationServer {
 	/** Return the properties of a resource server. */
 	String[] properties() {
 		String prefix = "spring.security.oauth2.resourceserver.opaquetoken.";
-		return new String[] { prefix + "introspection-uri=" + uri("introspect"), prefix + "client-id=ada", prefix + "client-secret=" + SECRET };
+		return new String[] { prefix + "introspection-uri=" + uri("introspect"), prefix + "client-id=ada",
+				prefix + "client-secret=" + SECRET };
 	}
 
 	String issue(String scope) {
-		return JsonMapper.shared().readTree(post("token", "grant_type=client_credentials&scope=" + scope)).get("access_token").asString();
+		return JsonMapper.shared()
+			.readTree(post("token", "grant_type=client_credentials&scope=" + scope))
+			.get("access_token")
+			.asString();
 	}
 
 	void revoke(String token) {
@@ -56,7 +61,14 @@ class AuthorizationServer {
 	}
 
 	private String post(String endpoint, String form) {
-		return RestClient.create().post().uri(uri(endpoint)).headers((headers) -> headers.setBasicAuth("ada", SECRET)).contentType(MediaType.APPLICATION_FORM_URLENCODED).body(form).retrieve().body(String.class);
+		return RestClient.create()
+			.post()
+			.uri(uri(endpoint))
+			.headers((headers) -> headers.setBasicAuth("ada", SECRET))
+			.contentType(MediaType.APPLICATION_FORM_URLENCODED)
+			.body(form)
+			.retrieve()
+			.body(String.class);
 	}
 
 	private String uri(String endpoint) {
@@ -86,7 +98,14 @@ class AuthorizationServer {
 
 	@Bean
 	RegisteredClientRepository clients(PasswordEncoder encoder) {
-		return new InMemoryRegisteredClientRepository(RegisteredClient.withId("ada").clientId("ada").clientSecret(encoder.encode(SECRET)).authorizationGrantType(AuthorizationGrantType.CLIENT_CREDENTIALS).scope("read").scope("bound").tokenSettings(TokenSettings.builder().accessTokenFormat(OAuth2TokenFormat.REFERENCE).build()).build());
+		return new InMemoryRegisteredClientRepository(RegisteredClient.withId("ada")
+			.clientId("ada")
+			.clientSecret(encoder.encode(SECRET))
+			.authorizationGrantType(AuthorizationGrantType.CLIENT_CREDENTIALS)
+			.scope("read")
+			.scope("bound")
+			.tokenSettings(TokenSettings.builder().accessTokenFormat(OAuth2TokenFormat.REFERENCE).build())
+			.build());
 	}
 
 	@Bean

@@ -34,7 +34,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests which of the application's beans verify opaque tokens, and how startup reports mistakes.
+ * Tests which of the application's beans verify opaque tokens, and how startup reports
+ * mistakes.
  */
 class IntrospectorBeansTests {
 
@@ -46,7 +47,10 @@ class IntrospectorBeansTests {
 
 	private static final String NO_JWTS = BOOT + "jwt.issuer-uri=";
 
-	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(AccessRulesAutoConfiguration.class, CallGateAutoConfiguration.class)).withPropertyValues("rpcnet.server.port=0", ALL).withBean(BothWays.DeskService.class);
+	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(AccessRulesAutoConfiguration.class, CallGateAutoConfiguration.class))
+		.withPropertyValues("rpcnet.server.port=0", ALL)
+		.withBean(BothWays.DeskService.class);
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone().properties(ALL);
@@ -56,13 +60,16 @@ class IntrospectorBeansTests {
 	@CsvSource({ "SERVLET,blocking", "REACTIVE,reactive" })
 	void handlerHasTheUserOfAController(WebApplicationType type, String kind) throws Exception {
 		try (BothWays application = new BothWays(type, Both.class, ALL, NO_JWTS)) {
-			assertThat(application.rpc("opaque")).containsOnly(kind + "-user", kind + "-role").isEqualTo(application.http("opaque"));
+			assertThat(application.rpc("opaque")).containsOnly(kind + "-user", kind + "-role")
+				.isEqualTo(application.http("opaque"));
 		}
 	}
 
 	@Test
 	void workerPrefersItsOwnIntrospectorToThatOfBootAndStillAcceptsJwts() {
-		try (BothWays application = new BothWays(WebApplicationType.NONE, Reactive.class, PREFIX + "tokens=non-jwt", BOOT + "opaquetoken.introspection-uri=unused:issuer", BOOT + "opaquetoken.client-id=shop", BOOT + "opaquetoken.client-secret=test")) {
+		try (BothWays application = new BothWays(WebApplicationType.NONE, Reactive.class, PREFIX + "tokens=non-jwt",
+				BOOT + "opaquetoken.introspection-uri=unused:issuer", BOOT + "opaquetoken.client-id=shop",
+				BOOT + "opaquetoken.client-secret=test")) {
 			assertThat(application.rpc("opaque")).containsOnly("reactive-user", "reactive-role");
 			assertThat(application.rpc(application.token((claims) -> claims.subject("bob")))).contains("bob");
 		}
@@ -78,26 +85,39 @@ class IntrospectorBeansTests {
 
 	@Test
 	void whenIntrospectorIsMissingThenNamesTheDependencyAndTheProperty() {
-		this.contextRunner.run((context) -> assertThatException().isThrownBy(() -> context.getBean(CallGate.class)).havingRootCause().isInstanceOfSatisfying(FailureAnalyzedException.class, (failure) -> assertThat(failure.analysis().getAction()).contains("starter-security-oauth2-resource-server", "opaquetoken.introspection-uri")));
+		this.contextRunner.run((context) -> assertThatException().isThrownBy(() -> context.getBean(CallGate.class))
+			.havingRootCause()
+			.isInstanceOfSatisfying(FailureAnalyzedException.class,
+					(failure) -> assertThat(failure.analysis().getAction())
+						.contains("starter-security-oauth2-resource-server", "opaquetoken.introspection-uri")));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "tokens=non-jwt,cannot verify JWTs", "cache-time=-1s,is negative", "max-failures-per-second=0,allows no introspection" })
+	@CsvSource({ "tokens=non-jwt,cannot verify JWTs", "cache-time=-1s,is negative",
+			"max-failures-per-second=0,allows no introspection" })
 	void unusablePropertyIsRejected(String property, String message) {
-		this.contextRunner.withBean(OpaqueTokenIntrospector.class, new Both()::introspector).withPropertyValues(PREFIX + property).run((context) -> assertThatException().isThrownBy(() -> context.getBean(CallGate.class)).withStackTraceContaining(message));
+		this.contextRunner.withBean(OpaqueTokenIntrospector.class, new Both()::introspector)
+			.withPropertyValues(PREFIX + property)
+			.run((context) -> assertThatException().isThrownBy(() -> context.getBean(CallGate.class))
+				.withStackTraceContaining(message));
 	}
 
 	@Test
 	@Tag("slow")
 	void misspelledPropertyPreventsStartup() {
-		assertThatException().isThrownBy(() -> this.nodes.start(Both.class, (builder) -> builder.sources(BothWays.DeskService.class), "--" + PREFIX + "cache-tim=1s")).withStackTraceContaining("Did you mean '" + PREFIX + "cache-time'");
+		assertThatException()
+			.isThrownBy(() -> this.nodes.start(Both.class, (builder) -> builder.sources(BothWays.DeskService.class),
+					"--" + PREFIX + "cache-tim=1s"))
+			.withStackTraceContaining("Did you mean '" + PREFIX + "cache-time'");
 	}
 
 	@Test
 	@Tag("slow")
 	@ExtendWith(OutputCaptureExtension.class)
 	void ignoredConfigurationIsReportedButNotFatalAtLevelOne(CapturedOutput output) {
-		new BothWays(WebApplicationType.NONE, Resolving.class, ALL, "rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext").close();
+		new BothWays(WebApplicationType.NONE, Resolving.class, ALL, "rpcnet.warnings.fail=true",
+				"rpcnet.warnings.ignore=plaintext")
+			.close();
 		assertThat(output).contains("ignore the application's AuthenticationManagerResolver", "set it to 'non-jwt'");
 	}
 

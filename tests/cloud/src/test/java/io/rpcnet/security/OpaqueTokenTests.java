@@ -51,14 +51,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests with the opaque tokens of an {@link AuthorizationServer}. A director serves {@code Front}, which relays to the {@code Desk} of a worker without a web server. An attached worker serves {@code Kiosk}, and receives vouchers.
+ * Tests with the opaque tokens of an {@link AuthorizationServer}. A director serves
+ * {@code Front}, which relays to the {@code Desk} of a worker without a web server. An
+ * attached worker serves {@code Kiosk}, and receives vouchers.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class OpaqueTokenTests {
 
 	@RegisterExtension
-	private static final NodesExtension nodes = NodesExtension.withTls().properties("server.address=127.0.0.1", "server.port=0");
+	private static final NodesExtension nodes = NodesExtension.withTls()
+		.properties("server.address=127.0.0.1", "server.port=0");
 
 	private static AuthorizationServer issuer;
 
@@ -72,12 +75,23 @@ class OpaqueTokenTests {
 
 	@BeforeAll
 	static void start() {
-		issuer = nodes.start(AuthorizationServer.class, (builder) -> builder.web(WebApplicationType.SERVLET), "--rpcnet.cluster.enabled=false", "--rpcnet.server.ssl.enabled=false").getBean(AuthorizationServer.class);
+		issuer = nodes
+			.start(AuthorizationServer.class, (builder) -> builder.web(WebApplicationType.SERVLET),
+					"--rpcnet.cluster.enabled=false", "--rpcnet.server.ssl.enabled=false")
+			.getBean(AuthorizationServer.class);
 		certificates = nodes.newDirectory();
-		nodes.properties(issuer.properties()).properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + certificates, "rpcnet.client.timeout=1m", "rpcnet.client.wait-for-worker=1m", "rpcnet.security.default-rule=permit", "rpcnet.security.introspection.tokens=all", "rpcnet.security.introspection.cache-time=500ms");
+		nodes.properties(issuer.properties())
+			.properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + certificates, "rpcnet.client.timeout=1m",
+					"rpcnet.client.wait-for-worker=1m", "rpcnet.security.default-rule=permit",
+					"rpcnet.security.introspection.tokens=all", "rpcnet.security.introspection.cache-time=500ms");
 		ConfigurableApplicationContext worker = nodes.start(DeskService.class, "--rpcnet.node.label=worker");
-		director = nodes.start(Director.class, (builder) -> builder.web(WebApplicationType.SERVLET), NodesExtension.seed(worker), "--rpcnet.node.role=director", "--rpcnet.director.forward=opaque.Desk,opaque.Kiosk", "--rpcnet.director.attach.[*]=opaque.Kiosk", "--rpcnet.director.withhold-tokens=true", "--rpcnet.http.contracts=opaque.*", "--rpcnet.http.anonymous=opaque.Desk", "--rpcnet.client.token.relay=true");
-		nodes.start(KioskService.class, "--rpcnet.node.attach-to=" + address(), "--rpcnet.security.introspection.tokens=none");
+		director = nodes.start(Director.class, (builder) -> builder.web(WebApplicationType.SERVLET),
+				NodesExtension.seed(worker), "--rpcnet.node.role=director",
+				"--rpcnet.director.forward=opaque.Desk,opaque.Kiosk", "--rpcnet.director.attach.[*]=opaque.Kiosk",
+				"--rpcnet.director.withhold-tokens=true", "--rpcnet.http.contracts=opaque.*",
+				"--rpcnet.http.anonymous=opaque.Desk", "--rpcnet.client.token.relay=true");
+		nodes.start(KioskService.class, "--rpcnet.node.attach-to=" + address(),
+				"--rpcnet.security.introspection.tokens=none");
 		desk = director.getBean(RpcClientFactory.class).create(Desk.class);
 		kiosk = director.getBean(RpcClientFactory.class).create(Kiosk.class);
 		String token = issuer.issue("read");
@@ -94,7 +108,9 @@ class OpaqueTokenTests {
 	}
 
 	private static String as(String token, Supplier<String> call) {
-		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("user", new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, token, null, null), "user"));
+		SecurityContextHolder.getContext()
+			.setAuthentication(new TestingAuthenticationToken("user",
+					new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, token, null, null), "user"));
 		try {
 			return call.get();
 		}
@@ -115,14 +131,26 @@ class OpaqueTokenTests {
 	}
 
 	private static int post(String contract, String method, String token) {
-		return RestClient.create().post().uri("http://127.0.0.1:{port}/rpc/opaque.{contract}/v1/{method}", director.getEnvironment().getProperty("local.server.port"), contract, method).header("Authorization", "Bearer " + token).contentType(MediaType.APPLICATION_JSON).body("{}").exchange((request, response) -> response.getStatusCode().value());
+		return RestClient.create()
+			.post()
+			.uri("http://127.0.0.1:{port}/rpc/opaque.{contract}/v1/{method}",
+					director.getEnvironment().getProperty("local.server.port"), contract, method)
+			.header("Authorization", "Bearer " + token)
+			.contentType(MediaType.APPLICATION_JSON)
+			.body("{}")
+			.exchange((request, response) -> response.getStatusCode().value());
 	}
 
 	private static String rpcnet(String... arguments) throws IOException {
-		List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", RpcNetCommand.class.getProtectionDomain().getCodeSource().getLocation().getPath(), RpcNetCommand.class.getName()));
+		List<String> command = new ArrayList<>(
+				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
+						RpcNetCommand.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
+						RpcNetCommand.class.getName()));
 		command.addAll(List.of(arguments));
-		command.addAll(List.of("--to", address(), "--ca", certificates + "/ca.pem", "--certificate", certificates + "/node.pem", "--key", certificates + "/node-key.pem"));
-		return new String(new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		command.addAll(List.of("--to", address(), "--ca", certificates + "/ca.pem", "--certificate",
+				certificates + "/node.pem", "--key", certificates + "/node-key.pem"));
+		return new String(new ProcessBuilder(command).redirectErrorStream(true).start().getInputStream().readAllBytes(),
+				StandardCharsets.UTF_8);
 	}
 
 	@Test
@@ -163,7 +191,8 @@ class OpaqueTokenTests {
 		await().atMost(SOON).untilAsserted(() -> {
 			assertThat(overRpc(token)).containsOnly("UNAVAILABLE");
 			assertThat(output).contains("Cannot look up (token)");
-			assertThat(rpcnet("why")).containsPattern("Desk.who fails on worker.*UNAVAILABLE\\s.*the issuer is unavailable");
+			assertThat(rpcnet("why"))
+				.containsPattern("Desk.who fails on worker.*UNAVAILABLE\\s.*the issuer is unavailable");
 		});
 		assertThat(output).doesNotContain(token);
 		issuer.unavailable = false;

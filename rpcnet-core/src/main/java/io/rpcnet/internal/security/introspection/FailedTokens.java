@@ -11,7 +11,9 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.security.TokenFailures;
 
 /**
- * Keeps the hashes of tokens whose introspection has failed, so that a client that retries neither reaches the issuer nor uses up the limit. An outage is also kept per token, because one token may be its cause. Thread-safe.
+ * Keeps the hashes of tokens whose introspection has failed, so that a client that
+ * retries neither reaches the issuer nor uses up the limit. An outage is also kept per
+ * token, because one token may be its cause. Thread-safe.
  */
 final class FailedTokens {
 

@@ -23,7 +23,8 @@ import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.security.SecurityProperties;
 
 /**
- * Verifies tokens by introspection. Each purpose has its own {@link IntrospectionLimit}, so a flood of unknown tokens does not affect known ones. Thread-safe.
+ * Verifies tokens by introspection. Each purpose has its own {@link IntrospectionLimit},
+ * so a flood of unknown tokens does not affect known ones. Thread-safe.
  */
 final class IntrospectingVerifier implements TokenVerifier {
 
@@ -47,10 +48,13 @@ final class IntrospectingVerifier implements TokenVerifier {
 	/**
 	 * Create a verifier.
 	 * @param jwts verifies tokens with a JWT header, or null to introspect them
-	 * @param authorityPrefix the prefix that rules may omit from an authority, or null for that of scopes
+	 * @param authorityPrefix the prefix that rules may omit from an authority, or null
+	 * for that of scopes
 	 * @param clock returns the time in milliseconds since 1970
 	 */
-	IntrospectingVerifier(Introspector introspector, @Nullable TokenVerifier jwts, SecurityProperties.Introspection properties, @Nullable String authorityPrefix, ThreadFactory threads, LongSupplier clock) {
+	IntrospectingVerifier(Introspector introspector, @Nullable TokenVerifier jwts,
+			SecurityProperties.Introspection properties, @Nullable String authorityPrefix, ThreadFactory threads,
+			LongSupplier clock) {
 		this.introspector = introspector;
 		this.jwts = jwts;
 		this.authorityPrefix = authorityPrefix;
@@ -68,11 +72,14 @@ final class IntrospectingVerifier implements TokenVerifier {
 		if (this.jwts != null && hasJwtHeader(token)) {
 			return this.jwts.verify(token, certificate, purpose);
 		}
-		RpcException failure = PRINTABLE.matcher(token.reveal()).matches() ? this.failed.find(token.sha256(), this.clock.getAsLong()) : TokenFailures.inactive();
+		RpcException failure = PRINTABLE.matcher(token.reveal()).matches()
+				? this.failed.find(token.sha256(), this.clock.getAsLong()) : TokenFailures.inactive();
 		if (failure != null) {
 			return Mono.error(failure);
 		}
-		return Objects.requireNonNull(this.limits.get(purpose)).run(() -> introspect(token)).timeout(Introspector.TIMEOUT, Mono.error(() -> timedOut(token)), RpcScheduler.TIMERS.get());
+		return Objects.requireNonNull(this.limits.get(purpose))
+			.run(() -> introspect(token))
+			.timeout(Introspector.TIMEOUT, Mono.error(() -> timedOut(token)), RpcScheduler.TIMERS.get());
 	}
 
 	private Result introspect(BearerToken token) {
@@ -80,7 +87,8 @@ final class IntrospectingVerifier implements TokenVerifier {
 		long recheckAt = this.clock.getAsLong() + this.cacheMillis;
 		try {
 			Introspector.Introspected found = this.introspector.authenticate(token);
-			return new Result(VerifiedToken.of(found.user(), this.authorityPrefix), found.attributes(), Map.of(), found.expiresAt(), recheckAt);
+			return new Result(VerifiedToken.of(found.user(), this.authorityPrefix), found.attributes(), Map.of(),
+					found.expiresAt(), recheckAt);
 		}
 		catch (RpcException ex) {
 			throw remember(token, ex);
@@ -88,7 +96,8 @@ final class IntrospectingVerifier implements TokenVerifier {
 	}
 
 	private RpcException timedOut(BearerToken token) {
-		String reason = "No response within %d seconds. If this outlasts an outage of the issuer, set timeouts on the introspector's HTTP client".formatted(Introspector.TIMEOUT.toSeconds());
+		String reason = "No response within %d seconds. If this outlasts an outage of the issuer, set timeouts on the introspector's HTTP client"
+			.formatted(Introspector.TIMEOUT.toSeconds());
 		return remember(token, TokenFailures.ofIntrospection(new TimeoutException(reason), token));
 	}
 

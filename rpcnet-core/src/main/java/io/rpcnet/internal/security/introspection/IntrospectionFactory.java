@@ -28,13 +28,15 @@ import io.rpcnet.security.IntrospectedTokens;
 import io.rpcnet.security.SecurityProperties;
 
 /**
- * Assembles the verifier of opaque tokens from the beans that the application's filter chain would use.
+ * Assembles the verifier of opaque tokens from the beans that the application's filter
+ * chain would use.
  *
  * @param beans all beans
  * @param properties the properties, which turn introspection on
  * @param jwtProperties the properties of the issuer of JWTs
  */
-public record IntrospectionFactory(ConfigurableListableBeanFactory beans, SecurityProperties.Introspection properties, JwtProperties jwtProperties) {
+public record IntrospectionFactory(ConfigurableListableBeanFactory beans, SecurityProperties.Introspection properties,
+		JwtProperties jwtProperties) {
 
 	private static final Logger logger = LoggerFactory.getLogger(IntrospectionFactory.class);
 
@@ -50,46 +52,62 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 	public TokenVerifier create(@Nullable HttpTokens http, Supplier<@Nullable TokenVerifier> jwts, LongSupplier clock) {
 		validate();
 		warnOfIgnoredConfiguration();
-		Introspector introspector = isReactive(http) ? Introspector.reactive(this.beans.getBean(ReactiveOpaqueTokenIntrospector.class), this.beans.getBeanProvider(ReactiveOpaqueTokenAuthenticationConverter.class).getIfAvailable())
-				: Introspector.blocking(this.beans.getBean(OpaqueTokenIntrospector.class), this.beans.getBeanProvider(OpaqueTokenAuthenticationConverter.class).getIfAvailable());
+		Introspector introspector = isReactive(http)
+				? Introspector.reactive(this.beans.getBean(ReactiveOpaqueTokenIntrospector.class),
+						this.beans.getBeanProvider(ReactiveOpaqueTokenAuthenticationConverter.class).getIfAvailable())
+				: Introspector.blocking(this.beans.getBean(OpaqueTokenIntrospector.class),
+						this.beans.getBeanProvider(OpaqueTokenAuthenticationConverter.class).getIfAvailable());
 		TokenVerifier decoder = (this.properties.tokens() == IntrospectedTokens.NON_JWT) ? require(jwts.get()) : null;
-		return new IntrospectingVerifier(introspector, decoder, this.properties, this.jwtProperties.authorityPrefix(), RpcThreads.of(this.beans.getBeanClassLoader()).numbered("rpcnet-introspection-"), clock);
+		return new IntrospectingVerifier(introspector, decoder, this.properties, this.jwtProperties.authorityPrefix(),
+				RpcThreads.of(this.beans.getBeanClassLoader()).numbered("rpcnet-introspection-"), clock);
 	}
 
 	private void validate() {
 		if (!has(ApplicationBeans.INTROSPECTOR, ApplicationBeans.REACTIVE_INTROSPECTOR)) {
-			throw new FailureAnalyzedException("'%s' is set, but the application has no OpaqueTokenIntrospector.".formatted(TOKENS),
+			throw new FailureAnalyzedException(
+					"'%s' is set, but the application has no OpaqueTokenIntrospector.".formatted(TOKENS),
 					"Add the dependency org.springframework.boot:spring-boot-starter-security-oauth2-resource-server. "
-					+ "Then set 'spring.security.oauth2.resourceserver.opaquetoken.introspection-uri', "
-					+ "'client-id' and 'client-secret', or declare an OpaqueTokenIntrospector bean.");
+							+ "Then set 'spring.security.oauth2.resourceserver.opaquetoken.introspection-uri', "
+							+ "'client-id' and 'client-secret', or declare an OpaqueTokenIntrospector bean.");
 		}
 		if (this.properties.cacheTime().isNegative()) {
-			throw new FailureAnalyzedException("'%s.cache-time' is negative.".formatted(SecurityKeys.INTROSPECTION), "Set a duration such as 30s, or 0s to turn the cache off.");
+			throw new FailureAnalyzedException("'%s.cache-time' is negative.".formatted(SecurityKeys.INTROSPECTION),
+					"Set a duration such as 30s, or 0s to turn the cache off.");
 		}
 		if (this.properties.maxFailuresPerSecond() < 1) {
-			throw new FailureAnalyzedException("'%s' allows no introspection.".formatted(IntrospectionLimit.MAX_FAILURES), "Set it to at least 1.");
+			throw new FailureAnalyzedException(
+					"'%s' allows no introspection.".formatted(IntrospectionLimit.MAX_FAILURES),
+					"Set it to at least 1.");
 		}
 	}
 
 	private static TokenVerifier require(@Nullable TokenVerifier jwts) {
 		if (jwts == null) {
-			throw new FailureAnalyzedException("'%s' is 'non-jwt', but the application cannot verify JWTs.".formatted(TOKENS), "Set '%s.issuer-uri', or set '%s' to 'all'.".formatted(JwtProperties.PREFIX, TOKENS));
+			throw new FailureAnalyzedException(
+					"'%s' is 'non-jwt', but the application cannot verify JWTs.".formatted(TOKENS),
+					"Set '%s.issuer-uri', or set '%s' to 'all'.".formatted(JwtProperties.PREFIX, TOKENS));
 		}
 		return jwts;
 	}
 
 	private void warnOfIgnoredConfiguration() {
 		if (has(AuthenticationManagerResolver.class.getName(), ReactiveAuthenticationManagerResolver.class.getName())) {
-			StartupWarning.UNVERIFIED_TOKENS.atLevel(2).report(logger, "RPC calls ignore the application's AuthenticationManagerResolver, which needs an HTTP request. "
-					+ "For several issuers, declare one OpaqueTokenIntrospector that delegates to them");
+			StartupWarning.UNVERIFIED_TOKENS.atLevel(2)
+				.report(logger,
+						"RPC calls ignore the application's AuthenticationManagerResolver, which needs an HTTP request. "
+								+ "For several issuers, declare one OpaqueTokenIntrospector that delegates to them");
 		}
 		if (this.properties.tokens() == IntrospectedTokens.ALL && this.jwtProperties.issuer() != null) {
-			StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2).reportFor(TOKENS, logger, "RPC calls send JWTs to the introspector and ignore the issuer under '{}', because '{}' is 'all'. "
-					+ "To verify JWTs with the issuer's keys, set it to 'non-jwt'", JwtProperties.PREFIX, TOKENS);
+			StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
+				.reportFor(TOKENS, logger,
+						"RPC calls send JWTs to the introspector and ignore the issuer under '{}', because '{}' is 'all'. "
+								+ "To verify JWTs with the issuer's keys, set it to 'non-jwt'",
+						JwtProperties.PREFIX, TOKENS);
 		}
 	}
 
-	// Boot creates an introspector of each type, unless the application declares that type
+	// Boot creates an introspector of each type, unless the application declares that
+	// type
 	private boolean isReactive(@Nullable HttpTokens http) {
 		if (!has(ApplicationBeans.INTROSPECTOR) || !has(ApplicationBeans.REACTIVE_INTROSPECTOR)) {
 			return has(ApplicationBeans.REACTIVE_INTROSPECTOR);
@@ -98,7 +116,8 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 			return http.reactive();
 		}
 		ApplicationBeans own = new ApplicationBeans(this.beans);
-		return !own.declares(OpaqueTokenIntrospector.class) && (own.declares(ReactiveOpaqueTokenIntrospector.class) || own.declares(ReactiveOpaqueTokenAuthenticationConverter.class));
+		return !own.declares(OpaqueTokenIntrospector.class) && (own.declares(ReactiveOpaqueTokenIntrospector.class)
+				|| own.declares(ReactiveOpaqueTokenAuthenticationConverter.class));
 	}
 
 	private boolean has(String... types) {

@@ -17,7 +17,8 @@ import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenFailures;
 
 /**
- * Runs introspections, and limits how many run, wait and fail. Successes have no rate limit, so that a new node can fill its cache. Thread-safe.
+ * Runs introspections, and limits how many run, wait and fail. Successes have no rate
+ * limit, so that a new node can fill its cache. Thread-safe.
  */
 final class IntrospectionLimit implements AutoCloseable {
 
@@ -48,12 +49,14 @@ final class IntrospectionLimit implements AutoCloseable {
 	IntrospectionLimit(int maxFailures, ThreadFactory threads, LongSupplier clock) {
 		this.maxFailures = maxFailures;
 		this.clock = clock;
-		this.pool = new ThreadPoolExecutor(MAX_RUNNING, MAX_RUNNING, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(MAX_WAITING), threads);
+		this.pool = new ThreadPoolExecutor(MAX_RUNNING, MAX_RUNNING, 1, TimeUnit.MINUTES,
+				new LinkedBlockingQueue<>(MAX_WAITING), threads);
 		this.pool.allowCoreThreadTimeOut(true);
 	}
 
 	/**
-	 * Run a blocking introspection. Cancelling removes it from the queue, but does not interrupt it.
+	 * Run a blocking introspection. Cancelling removes it from the queue, but does not
+	 * interrupt it.
 	 */
 	<T> Mono<T> run(Supplier<T> introspection) {
 		return Mono.defer(() -> {
@@ -95,7 +98,9 @@ final class IntrospectionLimit implements AutoCloseable {
 	private synchronized void requireBudget() {
 		advanceWindow();
 		if (this.failures >= this.maxFailures) {
-			throw this.outage ? TokenFailures.introspectionUnavailable() : new RpcException(RpcStatus.RESOURCE_EXHAUSTED, "Too many invalid tokens have arrived, the limit set by '" + MAX_FAILURES + "': try again later.");
+			throw this.outage ? TokenFailures.introspectionUnavailable() : new RpcException(
+					RpcStatus.RESOURCE_EXHAUSTED,
+					"Too many invalid tokens have arrived, the limit set by '" + MAX_FAILURES + "': try again later.");
 		}
 	}
 

@@ -27,17 +27,21 @@ import io.rpcnet.internal.security.TokenFailures;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
- * Authenticates an opaque token as a filter chain does, with the application's blocking or reactive beans. Both functions block. Needs Spring Security's library for resource servers.
+ * Authenticates an opaque token as a filter chain does, with the application's blocking
+ * or reactive beans. Both functions block. Needs Spring Security's library for resource
+ * servers.
  *
  * @param principals returns the principal of a token
  * @param converter creates the authentication of a token and its principal
  */
-record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> principals, BiFunction<String, OAuth2AuthenticatedPrincipal, Optional<Authentication>> converter) {
+record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> principals,
+		BiFunction<String, OAuth2AuthenticatedPrincipal, Optional<Authentication>> converter) {
 
 	/** How long a call waits for an introspection. */
 	static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-	static Introspector blocking(OpaqueTokenIntrospector introspector, @Nullable OpaqueTokenAuthenticationConverter converter) {
+	static Introspector blocking(OpaqueTokenIntrospector introspector,
+			@Nullable OpaqueTokenAuthenticationConverter converter) {
 		return new Introspector((token) -> Optional.ofNullable(introspector.introspect(token)), (token, principal) -> {
 			OpaqueTokenAuthenticationProvider provider = new OpaqueTokenAuthenticationProvider((same) -> principal);
 			if (converter != null) {
@@ -48,14 +52,17 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 		});
 	}
 
-	static Introspector reactive(ReactiveOpaqueTokenIntrospector introspector, @Nullable ReactiveOpaqueTokenAuthenticationConverter converter) {
-		return new Introspector((token) -> introspector.introspect(token).blockOptional(TIMEOUT), (token, principal) -> {
-			OpaqueTokenReactiveAuthenticationManager manager = new OpaqueTokenReactiveAuthenticationManager((same) -> Mono.just(principal));
-			if (converter != null) {
-				manager.setAuthenticationConverter(converter);
-			}
-			return manager.authenticate(new BearerTokenAuthenticationToken(token)).blockOptional(TIMEOUT);
-		});
+	static Introspector reactive(ReactiveOpaqueTokenIntrospector introspector,
+			@Nullable ReactiveOpaqueTokenAuthenticationConverter converter) {
+		return new Introspector((token) -> introspector.introspect(token).blockOptional(TIMEOUT),
+				(token, principal) -> {
+					OpaqueTokenReactiveAuthenticationManager manager = new OpaqueTokenReactiveAuthenticationManager(
+							(same) -> Mono.just(principal));
+					if (converter != null) {
+						manager.setAuthenticationConverter(converter);
+					}
+					return manager.authenticate(new BearerTokenAuthenticationToken(token)).blockOptional(TIMEOUT);
+				});
 	}
 
 	/**
@@ -66,7 +73,9 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 		try {
 			String text = token.reveal();
 			OAuth2AuthenticatedPrincipal principal = this.principals.apply(text).orElseThrow(TokenFailures::inactive);
-			Authentication user = this.converter.apply(text, principal).filter(Authentication::isAuthenticated).orElseThrow(TokenFailures::inactive);
+			Authentication user = this.converter.apply(text, principal)
+				.filter(Authentication::isAuthenticated)
+				.orElseThrow(TokenFailures::inactive);
 			return new Introspected(user, principal.getAttributes());
 		}
 		catch (BadOpaqueTokenException ex) {
@@ -81,7 +90,8 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 	 * A valid token.
 	 *
 	 * @param user the result of the converter
-	 * @param attributes the result of the introspector, which the converter may have dropped
+	 * @param attributes the result of the introspector, which the converter may have
+	 * dropped
 	 */
 	record Introspected(Authentication user, Map<String, Object> attributes) {
 

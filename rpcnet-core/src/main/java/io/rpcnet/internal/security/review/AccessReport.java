@@ -125,7 +125,8 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && this.opaqueTokens) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,
-					"The application accepts opaque tokens over HTTP, but RPC calls do not introspect them, so a relayed token identifies no user. Set '{}.tokens' to 'all'", SecurityKeys.INTROSPECTION);
+					"The application accepts opaque tokens over HTTP, but RPC calls do not introspect them, so a relayed token identifies no user. Set '{}.tokens' to 'all'",
+					SecurityKeys.INTROSPECTION);
 		}
 	}
 

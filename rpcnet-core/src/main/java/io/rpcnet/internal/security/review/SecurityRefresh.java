@@ -64,7 +64,8 @@ public final class SecurityRefresh {
 				}
 				gate.use(certificates, read.properties());
 			}
-			boolean changed = !refreshable(read.properties()).equals(refreshable(this.last)) || !decisions.equals(this.rules.now());
+			boolean changed = !refreshable(read.properties()).equals(refreshable(this.last))
+					|| !decisions.equals(this.rules.now());
 			this.last = read.properties();
 			this.problem = null;
 			this.rules.use(decisions);
@@ -82,7 +83,8 @@ public final class SecurityRefresh {
 
 	// The properties of introspection need a restart
 	private static SecurityProperties refreshable(SecurityProperties all) {
-		return new SecurityProperties(all.defaultRule(), all.enforce(), all.identities(), all.directors(), all.contracts(), all.dpopWithoutProof());
+		return new SecurityProperties(all.defaultRule(), all.enforce(), all.identities(), all.directors(),
+				all.contracts(), all.dpopWithoutProof());
 	}
 
 	/** Return why the current properties are not applied, or null if they are. */
