@@ -166,11 +166,17 @@ public final class BroadcastWait {
 		}
 	}
 
-	// Automatic propagation hides the thread's caller from calls
+	private static <R> Flux<R> callNow(Flux<R> calls, CallerScope scope) {
+		return isHidden(scope) ? calls : scope.around(calls);
+	}
+
 	private static <R> Flux<R> withCaller(Flux<R> calls, CallerScope scope) {
-		boolean hidden = Hooks.isAutomaticContextPropagationEnabled()
-				&& scope.caller().origin() == ResolvedCaller.Origin.THREAD;
-		return hidden ? calls : calls.contextWrite(scope::putInto);
+		return isHidden(scope) ? calls : calls.contextWrite(scope::putInto);
+	}
+
+	// With automatic propagation, calls get only what the subscriber has captured
+	private static boolean isHidden(CallerScope scope) {
+		return Hooks.isAutomaticContextPropagationEnabled() && scope.caller().origin() == ResolvedCaller.Origin.THREAD;
 	}
 
 	private static <R> Flux<R> withMdc(Flux<R> results, RpcContext handled) {

@@ -170,7 +170,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 			return reactor;
 		}
 		// A task of the caller may have started its own trace
-		if (!this.caller.isPassedOn(reactor) && ThreadLocals.hasObservation(reactor)) {
+		if (!this.caller.isPassedOn(reactor) && !ThreadLocals.observation(reactor).isEmpty()) {
 			return reactor;
 		}
 		IncomingCall incoming = incoming();

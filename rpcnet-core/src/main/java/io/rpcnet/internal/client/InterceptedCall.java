@@ -65,7 +65,7 @@ final class InterceptedCall {
 
 	private Flux<Object> proceed() {
 		Flux<Object> results = Flux.defer(() -> pass(this.call, 0));
-		return (this.scope != null) ? this.scope.around(results).contextWrite(this.scope::putInto) : results;
+		return (this.scope != null) ? this.scope.around(results) : results;
 	}
 
 	// An interceptor may proceed on another thread, as a retry does

@@ -83,10 +83,10 @@ public final class ThreadLocals {
 		});
 	}
 
-	/** Return whether a Reactor context or this thread has an observation. */
-	public static boolean hasObservation(ContextView reactor) {
-		return reactor.hasKey(OBSERVATION) || accessors.stream()
-			.anyMatch((accessor) -> OBSERVATION.equals(accessor.key()) && accessor.getValue() != null);
+	/** Return the entry of a Reactor context's observation, or else of this thread's. */
+	public static Context observation(ContextView reactor) {
+		return collect((accessor) -> OBSERVATION.equals(accessor.key())
+				? reactor.<Object>getOrDefault(OBSERVATION, accessor.getValue()) : null);
 	}
 
 	/** Return those entries of a Reactor context that stand for thread-locals. */

@@ -60,6 +60,7 @@ import io.rpcnet.client.RpcFallback;
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 /**
  * The client's side of {@link CallIdentityTests}: attempts, interceptors, fallbacks,
@@ -211,6 +212,7 @@ class OutgoingCallerTests {
 	@Test
 	@SuppressWarnings("try")
 	void interceptorsHaveTheMdcOfTheirCaller() {
+		assumeFalse(this.auto, "Automatic propagation carries only the MDC of handlers");
 		try (MDC.MDCCloseable order = MDC.putCloseable("order", " for order 7")) {
 			as("ada", app.retried.advised()::block);
 			as("ada", () -> app.accounts.blocking(null));

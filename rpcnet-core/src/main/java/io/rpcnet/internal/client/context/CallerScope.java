@@ -148,6 +148,11 @@ public final class CallerScope implements ThreadScope {
 		RpcContext.Scope opened = foreign ? CallLabels.hideMdc() : CallLabels.saveMdc();
 		try {
 			opened = nest(opened, mark(this));
+			if (foreign) {
+				// A tracer would not restore the hidden MDC keys of a span that stays
+				// current
+				opened = nest(opened, ThreadLocals.only(Context.empty()));
+			}
 			opened = nest(opened, ThreadLocals.only(this.threadLocals));
 			return (this.trace != null) ? nest(opened, this.trace.makeCurrent()) : opened;
 		}
@@ -193,13 +198,17 @@ public final class CallerScope implements ThreadScope {
 	}
 
 	/**
-	 * Subscribe to a publisher in this scope, as part of the subscription that has
-	 * created the scope. Results that it emits meanwhile get the thread's own values
-	 * again.
+	 * Subscribe to a publisher in this scope and with the context of {@link #putInto}, as
+	 * part of the subscription that has created the scope. Results that it emits
+	 * meanwhile get the thread's own values again.
 	 */
 	public <T> Flux<T> around(Flux<T> code) {
 		boolean replaces = this.start != Start.UNCHANGED;
-		return (!replaces && Hooks.isAutomaticContextPropagationEnabled()) ? code : subscribeInside(code, replaces);
+		boolean propagated = !replaces && Hooks.isAutomaticContextPropagationEnabled();
+		// The context is empty if the subscriber has not captured the values of its
+		// thread
+		return Flux.deferContextual((reactor) -> (propagated && !reactor.isEmpty()) ? code
+				: subscribeInside(code.contextWrite(this::putInto), replaces));
 	}
 
 	/**

@@ -52,7 +52,8 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 
 	/** Return whether the values of this thread are those of the caller. */
 	boolean includeThread(ContextView thread) {
-		return ownsThread() || (!this.reactor.hasKey(ThreadScope.class)
+		ThreadScope outer = this.reactor.getOrDefault(ThreadScope.class, null);
+		return ownsThread() || ((outer == null || outer.isEntered())
 				&& InternalRpcContext.areOfSameCall(RpcContext.current(), this.caller.context())
 				&& !areOfOtherCaller(thread));
 	}
@@ -93,8 +94,9 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 	 */
 	Context forThreads(Context thread) {
 		if (!ownsThread()) {
-			return identify(stored().putAll(thread.readOnly()).putAll(ThreadLocals.of(subscriber()).readOnly()),
-					user());
+			// A caller without a trace joins that of the subscription
+			Context traced = ThreadLocals.observation(this.reactor).putAll(stored().readOnly());
+			return identify(traced.putAll(thread.readOnly()).putAll(ThreadLocals.of(subscriber()).readOnly()), user());
 		}
 		// The code of a handler may have replaced the verified user
 		boolean keepsUser = this.caller.user() == null && SecurityContexts.user(thread) != null;
