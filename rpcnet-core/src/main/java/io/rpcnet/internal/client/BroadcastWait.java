@@ -83,8 +83,7 @@ public final class BroadcastWait {
 						(done) -> done
 								? Mono.justOrEmpty(pending.join())
 									.<List<Node>>dematerialize()
-									.flatMapMany((found) -> withCaller(
-											scope.around(Flux.defer(() -> calls.apply(found))), scope))
+									.flatMapMany((found) -> callNow(Flux.defer(() -> calls.apply(found)), scope))
 								: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, scope));
 		});
 	}

@@ -98,20 +98,15 @@ public final class CallerScope implements ThreadScope {
 	 * Hide the caller that this thread works for, while it may run code of other callers.
 	 * @return the scope, to be closed on the same thread; it restores the same objects
 	 */
-	@SuppressWarnings("try")
 	public static RpcContext.Scope hide() {
-		RpcContext.Scope mdc = CallLabels.hideMdc();
-		RpcContext.Scope registered = ThreadLocals.replace(Context.empty(), false);
-		RpcContext.Scope user = (CallerValues.SECURITY != null) ? CallerValues.SECURITY.set(Caller.NOBODY, false)
-				: null;
+		RpcContext.Scope opened = nest(CallLabels.hideMdc(), ThreadLocals.replace(Context.empty(), false));
+		if (CallerValues.SECURITY != null) {
+			opened = nest(opened, CallerValues.SECURITY.set(Caller.NOBODY, false));
+		}
 		RpcContext before = RpcContext.current();
 		InternalRpcContext.setCurrent(null);
-		RpcContext.Scope marked = mark(null);
-		return () -> {
-			try (mdc; registered; user; marked) {
-				InternalRpcContext.setCurrent(before);
-			}
-		};
+		opened = nest(opened, () -> InternalRpcContext.setCurrent(before));
+		return nest(opened, mark(null));
 	}
 
 	/**
