@@ -15,6 +15,7 @@ import org.springframework.objenesis.SpringObjenesis;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.core.OAuth2Token;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
@@ -52,6 +53,15 @@ public final class Authentications {
 		// Spring Security's servlet filters erase the credentials of some classes
 		Object token = (user.getCredentials() instanceof OAuth2Token) ? user.getCredentials() : user.getPrincipal();
 		return (token instanceof OAuth2Token verified) ? BearerToken.of(verified.getTokenValue()) : null;
+	}
+
+	/**
+	 * Return whether a user has the result of a token's introspection, and that binds the
+	 * token to no key or certificate.
+	 */
+	public static boolean hasUnboundToken(@Nullable Principal principal, BearerToken token) {
+		return principal instanceof Authentication user && token.equals(token(user))
+				&& user.getPrincipal() instanceof OAuth2AuthenticatedPrincipal introspected && introspected.getAttribute("cnf") == null;
 	}
 
 	/** Return whether a principal is a user whom the application has authenticated. */

@@ -5,6 +5,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.DpopTokens;
@@ -55,6 +56,10 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 	@Nullable Mono<Boolean> introspect(RequestHead head, @Nullable Caller user) {
 		BearerToken token = unproven(head, user);
 		if (token == null || this.gate == null || !this.gate.introspects(token)) {
+			return null;
+		}
+		// Unlike this class, the filter chain has introspected the token with its request
+		if (user != null && Authentications.hasUnboundToken(user.principal(), token)) {
 			return null;
 		}
 		return this.gate.authenticate(token)
