@@ -6,6 +6,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.KeySourceException;
@@ -49,6 +50,8 @@ public final class TokenFailures {
 	private static final String NO_REACTIVE_KEYS = "Could not obtain the keys";
 
 	private static final int LONGEST_REASON = 500;
+
+private static final int LOGGED_FRAMES = 6;
 
 	/** An encrypted JWT has five segments. */
 	private static final int SEGMENTS = 5;
@@ -106,7 +109,7 @@ public final class TokenFailures {
 			logger.debug("A token was rejected by introspection: {}", Printable.text(describe(failure, token)));
 			return inactive();
 		}
-		warnings.warn("Tokens cannot be verified, because {} failed: {}", "introspection", describe(failure, token));
+		warnings.warn("Tokens cannot be verified, because {} failed: {}", "introspection", describe(failure, token) + origin(failure));
 		return introspectionUnavailable();
 	}
 
@@ -136,7 +139,7 @@ public final class TokenFailures {
 			logger.debug("A token was rejected by {}: {}", part, Printable.text(describe(failure, token)));
 			return rejectedByApplication();
 		}
-		applicationWarnings.warn("Tokens cannot be verified, because {} failed: {}", part, describe(failure, token));
+		applicationWarnings.warn("Tokens cannot be verified, because {} failed: {}", part, describe(failure, token) + origin(failure));
 		return new RpcException(RpcStatus.UNAVAILABLE,
 				"The token cannot be verified now: see the log of the server for the cause.");
 	}
@@ -174,6 +177,11 @@ public final class TokenFailures {
 		return Causes.of(UserCodeErrors.described(failure))
 			.map((cause) -> StringUtils.truncate(withoutToken(cause.toString(), token), LONGEST_REASON))
 			.collect(Collectors.joining(", caused by "));
+	}
+
+	// The logger must not get the exception, whose message may contain the token
+	private static String origin(Throwable failure) {
+		return Stream.of(Causes.of(UserCodeErrors.described(failure)).reduce(failure, (outer, cause) -> cause).getStackTrace()).limit(LOGGED_FRAMES).map((frame) -> ", at " + frame).collect(Collectors.joining());
 	}
 
 	// A parser may also quote only one segment, and an HTTP client the encoded form

@@ -121,11 +121,24 @@ class IntrospectorBeansTests {
 		assertThat(output).contains("ignore the application's AuthenticationManagerResolver", "set it to 'non-jwt'");
 	}
 
+	@Test
+	@Tag("slow")
+	@ExtendWith(OutputCaptureExtension.class)
+	void introspectorOfBootIsReportedForItsMissingTimeout(CapturedOutput output) {
+		new BothWays(WebApplicationType.NONE, WithoutBeans.class, ALL, BOOT + "opaquetoken.introspection-uri=unused:issuer", BOOT + "opaquetoken.client-id=shop", BOOT + "opaquetoken.client-secret=test").close();
+		assertThat(output).containsOnlyOnce("[unverified-tokens:timeout]");
+	}
+
 	private static OAuth2AuthenticatedPrincipal principal(String name) {
 		return new OAuth2IntrospectionAuthenticatedPrincipal(Map.of("sub", name), List.of());
 	}
 
 	@EnableAutoConfiguration
+static class WithoutBeans {
+
+}
+
+@EnableAutoConfiguration
 	static class Reactive {
 
 		@Bean

@@ -1,6 +1,7 @@
 package io.rpcnet.security;
 
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -272,7 +273,9 @@ class OpaqueTokenTests {
 		@Bean
 		OpaqueTokenIntrospector introspector(RestTemplateBuilder builder, OAuth2ResourceServerProperties properties) {
 			OAuth2ResourceServerProperties.Opaquetoken endpoint = properties.getOpaquetoken();
-			RestTemplate client = builder.basicAuthentication(endpoint.getClientId(), endpoint.getClientSecret())
+			String id = URLEncoder.encode(endpoint.getClientId(), StandardCharsets.UTF_8);
+			String secret = URLEncoder.encode(endpoint.getClientSecret(), StandardCharsets.UTF_8);
+			RestTemplate client = builder.basicAuthentication(id, secret)
 				.connectTimeout(Duration.ofSeconds(2))
 				.readTimeout(Duration.ofSeconds(5))
 				.build();

@@ -52,7 +52,11 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 	public TokenVerifier create(@Nullable HttpTokens http, Supplier<@Nullable TokenVerifier> jwts, LongSupplier clock) {
 		validate();
 		warnOfIgnoredConfiguration();
-		Introspector introspector = isReactive(http)
+		boolean reactive = isReactive(http);
+if (!reactive && !new ApplicationBeans(this.beans).declares(OpaqueTokenIntrospector.class)) {
+warnOfMissingTimeout();
+}
+Introspector introspector = reactive
 				? Introspector.reactive(this.beans.getBean(ReactiveOpaqueTokenIntrospector.class),
 						this.beans.getBeanProvider(ReactiveOpaqueTokenAuthenticationConverter.class).getIfAvailable())
 				: Introspector.blocking(this.beans.getBean(OpaqueTokenIntrospector.class),
@@ -88,6 +92,12 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 					"Set '%s.issuer-uri', or set '%s' to 'all'.".formatted(JwtProperties.PREFIX, TOKENS));
 		}
 		return jwts;
+	}
+
+	private static void warnOfMissingTimeout() {
+		StartupWarning.UNVERIFIED_TOKENS.atLevel(2).reportFor("timeout", logger,
+				"Spring Boot's OpaqueTokenIntrospector has no timeout. If the issuer hangs, RPC calls with new tokens can fail "
+				+ "even after it has recovered. Declare an OpaqueTokenIntrospector bean whose HTTP client has timeouts");
 	}
 
 	private void warnOfIgnoredConfiguration() {
