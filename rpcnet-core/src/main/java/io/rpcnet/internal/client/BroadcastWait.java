@@ -79,12 +79,11 @@ public final class BroadcastWait {
 			return Mono.fromSupplier(() -> pending.isDone() || waitOnThisThread(pending, search.outage()))
 				.doOnCancel(() -> pending.cancel(false))
 				.filter((done) -> !pending.isCancelled())
-				.flatMapMany(
-						(done) -> done
-								? Mono.justOrEmpty(pending.join())
-									.<List<Node>>dematerialize()
-									.flatMapMany((found) -> callNow(Flux.defer(() -> calls.apply(found)), scope))
-								: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, scope));
+				.flatMapMany((done) -> done
+						? Mono.justOrEmpty(pending.join())
+							.<List<Node>>dematerialize()
+							.flatMapMany((found) -> callNow(Flux.defer(() -> calls.apply(found)), scope))
+						: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, scope));
 		});
 	}
 

@@ -61,7 +61,8 @@ public final class Authentications {
 	 */
 	public static boolean hasUnboundToken(@Nullable Principal principal, BearerToken token) {
 		return principal instanceof Authentication user && token.equals(token(user))
-				&& user.getPrincipal() instanceof OAuth2AuthenticatedPrincipal introspected && introspected.getAttribute("cnf") == null;
+				&& user.getPrincipal() instanceof OAuth2AuthenticatedPrincipal introspected
+				&& introspected.getAttribute("cnf") == null;
 	}
 
 	/** Return whether a principal is a user whom the application has authenticated. */

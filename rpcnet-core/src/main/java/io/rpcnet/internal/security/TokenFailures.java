@@ -51,7 +51,7 @@ public final class TokenFailures {
 
 	private static final int LONGEST_REASON = 500;
 
-private static final int LOGGED_FRAMES = 6;
+	private static final int LOGGED_FRAMES = 6;
 
 	/** An encrypted JWT has five segments. */
 	private static final int SEGMENTS = 5;
@@ -109,7 +109,8 @@ private static final int LOGGED_FRAMES = 6;
 			logger.debug("A token was rejected by introspection: {}", Printable.text(describe(failure, token)));
 			return inactive();
 		}
-		warnings.warn("Tokens cannot be verified, because {} failed: {}", "introspection", describe(failure, token) + origin(failure));
+		warnings.warn("Tokens cannot be verified, because {} failed: {}", "introspection",
+				describe(failure, token) + origin(failure));
 		return introspectionUnavailable();
 	}
 
@@ -139,7 +140,8 @@ private static final int LOGGED_FRAMES = 6;
 			logger.debug("A token was rejected by {}: {}", part, Printable.text(describe(failure, token)));
 			return rejectedByApplication();
 		}
-		applicationWarnings.warn("Tokens cannot be verified, because {} failed: {}", part, describe(failure, token) + origin(failure));
+		applicationWarnings.warn("Tokens cannot be verified, because {} failed: {}", part,
+				describe(failure, token) + origin(failure));
 		return new RpcException(RpcStatus.UNAVAILABLE,
 				"The token cannot be verified now: see the log of the server for the cause.");
 	}
@@ -181,7 +183,11 @@ private static final int LOGGED_FRAMES = 6;
 
 	// The logger must not get the exception, whose message may contain the token
 	private static String origin(Throwable failure) {
-		return Stream.of(Causes.of(UserCodeErrors.described(failure)).reduce(failure, (outer, cause) -> cause).getStackTrace()).limit(LOGGED_FRAMES).map((frame) -> ", at " + frame).collect(Collectors.joining());
+		return Stream
+			.of(Causes.of(UserCodeErrors.described(failure)).reduce(failure, (outer, cause) -> cause).getStackTrace())
+			.limit(LOGGED_FRAMES)
+			.map((frame) -> ", at " + frame)
+			.collect(Collectors.joining());
 	}
 
 	// A parser may also quote only one segment, and an HTTP client the encoded form

@@ -125,7 +125,10 @@ class IntrospectorBeansTests {
 	@Tag("slow")
 	@ExtendWith(OutputCaptureExtension.class)
 	void introspectorOfBootIsReportedForItsMissingTimeout(CapturedOutput output) {
-		new BothWays(WebApplicationType.NONE, WithoutBeans.class, ALL, BOOT + "opaquetoken.introspection-uri=unused:issuer", BOOT + "opaquetoken.client-id=shop", BOOT + "opaquetoken.client-secret=test").close();
+		new BothWays(WebApplicationType.NONE, WithoutBeans.class, ALL,
+				BOOT + "opaquetoken.introspection-uri=unused:issuer", BOOT + "opaquetoken.client-id=shop",
+				BOOT + "opaquetoken.client-secret=test")
+			.close();
 		assertThat(output).containsOnlyOnce("[unverified-tokens:timeout]");
 	}
 
@@ -134,11 +137,11 @@ class IntrospectorBeansTests {
 	}
 
 	@EnableAutoConfiguration
-static class WithoutBeans {
+	static class WithoutBeans {
 
-}
+	}
 
-@EnableAutoConfiguration
+	@EnableAutoConfiguration
 	static class Reactive {
 
 		@Bean

@@ -53,10 +53,10 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 		validate();
 		warnOfIgnoredConfiguration();
 		boolean reactive = isReactive(http);
-if (!reactive && !new ApplicationBeans(this.beans).declares(OpaqueTokenIntrospector.class)) {
-warnOfMissingTimeout();
-}
-Introspector introspector = reactive
+		if (!reactive && !new ApplicationBeans(this.beans).declares(OpaqueTokenIntrospector.class)) {
+			warnOfMissingTimeout();
+		}
+		Introspector introspector = reactive
 				? Introspector.reactive(this.beans.getBean(ReactiveOpaqueTokenIntrospector.class),
 						this.beans.getBeanProvider(ReactiveOpaqueTokenAuthenticationConverter.class).getIfAvailable())
 				: Introspector.blocking(this.beans.getBean(OpaqueTokenIntrospector.class),
@@ -95,9 +95,10 @@ Introspector introspector = reactive
 	}
 
 	private static void warnOfMissingTimeout() {
-		StartupWarning.UNVERIFIED_TOKENS.atLevel(2).reportFor("timeout", logger,
-				"Spring Boot's OpaqueTokenIntrospector has no timeout. If the issuer hangs, RPC calls with new tokens can fail "
-				+ "even after it has recovered. Declare an OpaqueTokenIntrospector bean whose HTTP client has timeouts");
+		StartupWarning.UNVERIFIED_TOKENS.atLevel(2)
+			.reportFor("timeout", logger,
+					"Spring Boot's OpaqueTokenIntrospector has no timeout. If the issuer hangs, RPC calls with new tokens can fail "
+							+ "even after it has recovered. Declare an OpaqueTokenIntrospector bean whose HTTP client has timeouts");
 	}
 
 	private void warnOfIgnoredConfiguration() {

@@ -22,7 +22,8 @@ class UnboundTokenTests {
 	@ParameterizedTest
 	@CsvSource({ "own, sub, true", "own, cnf, false", "other, sub, false" })
 	void onlyTheUsersOwnTokenWithoutABindingQualifies(String sent, String attribute, boolean expected) {
-		Authentication user = new BearerTokenAuthentication(new OAuth2IntrospectionAuthenticatedPrincipal(Map.of(attribute, "value"), List.of()),
+		Authentication user = new BearerTokenAuthentication(
+				new OAuth2IntrospectionAuthenticatedPrincipal(Map.of(attribute, "value"), List.of()),
 				new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, "own", null, null), List.of());
 		assertThat(Authentications.hasUnboundToken(user, BearerToken.of(sent))).isEqualTo(expected);
 	}
