@@ -8,7 +8,6 @@ import org.aopalliance.aop.Advice;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
-import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 
@@ -44,12 +43,10 @@ public record AdvisedClients(StartupWarnings warnings) implements BeanPostProces
 					.run(() -> CallerCacheKeys.check(methods(unadvised, client), unadvised.getClass(), caching));
 			}
 		}
-		if (proxy.isFrozen()) {
-			ProxyFactory outer = new ProxyFactory(bean);
-			outer.addAdvice(new CallerAdvice(client));
-			return outer.getProxy(bean.getClass().getClassLoader());
+		// Without the advice, a retry that loses its caller logs a warning
+		if (!proxy.isFrozen()) {
+			proxy.addAdvice(0, new CallerAdvice(client));
 		}
-		proxy.addAdvice(0, new CallerAdvice(client));
 		return bean;
 	}
 
