@@ -12,7 +12,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.ContextView;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.SpreadHandles;
@@ -87,11 +86,8 @@ record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Obje
 	}
 
 	/** Invoke the fallback of a blocking method, and return its result. */
-	@SuppressWarnings("try")
 	@Nullable Object respondNow(Throwable failure) throws Throwable {
-		try (RpcContext.Scope entered = this.scope.enterHere()) {
-			return invoke(failure);
-		}
+		return this.scope.callHere(() -> invoke(failure));
 	}
 
 	private Flux<Object> respond(Throwable failure) {

@@ -21,7 +21,8 @@ import reactor.util.context.ContextView;
  */
 public final class SecurityContexts {
 
-	private static final String THREAD_KEY = "org.springframework.security.core.context.SecurityContext";
+	/** The key of the thread-local holder, and the type of the reactive key. */
+	static final String THREAD_KEY = "org.springframework.security.core.context.SecurityContext";
 
 	private static final boolean present = ClassUtils.isPresent(THREAD_KEY, SecurityContexts.class.getClassLoader());
 

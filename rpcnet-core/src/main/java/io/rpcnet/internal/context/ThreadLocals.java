@@ -26,9 +26,6 @@ import io.rpcnet.internal.log.MdcAccessor;
  */
 public final class ThreadLocals {
 
-	/** The key of Spring Security's thread-local, and the type of its reactive key. */
-	private static final String SECURITY = "org.springframework.security.core.context.SecurityContext";
-
 	private static final String OBSERVATION = "micrometer.observation";
 
 	private static final List<ThreadLocalAccessor<?>> accessors = ContextRegistry.getInstance()
@@ -214,12 +211,12 @@ public final class ThreadLocals {
 	}
 
 	private static boolean isReplaced(Object key) {
-		return key != RpcContext.class && !SECURITY.equals(key) && !Slf4jThreadLocalAccessor.KEY.equals(key);
+		return key != RpcContext.class && !SecurityContexts.THREAD_KEY.equals(key) && !Slf4jThreadLocalAccessor.KEY.equals(key);
 	}
 
 	// The user of a web filter need not be the caller
 	private static boolean isReactiveUser(Object key) {
-		return key instanceof Class<?> type && type.getName().equals(SECURITY);
+		return key instanceof Class<?> type && type.getName().equals(SecurityContexts.THREAD_KEY);
 	}
 
 	@SuppressWarnings("unchecked")

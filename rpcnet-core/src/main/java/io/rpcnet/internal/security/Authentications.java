@@ -6,6 +6,7 @@ import java.security.Principal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 import org.jspecify.annotations.Nullable;
@@ -60,7 +61,7 @@ public final class Authentications {
 	 * token to no key or certificate.
 	 */
 	public static boolean hasUnboundToken(@Nullable Principal principal, BearerToken token) {
-		return principal instanceof Authentication user && token.equals(token(user))
+		return principal instanceof Authentication user && Objects.equals(token, token(user))
 				&& user.getPrincipal() instanceof OAuth2AuthenticatedPrincipal introspected
 				&& introspected.getAttribute("cnf") == null;
 	}

@@ -189,6 +189,16 @@ class OutgoingCallerTests {
 	}
 
 	@Test
+	void blockingFallbackKeepsItsCallerInTheStageOfAnotherFuture() {
+		fallback = () -> app.accounts.blocking(null);
+		failures.set(1);
+		CompletableFuture<String> own = new CompletableFuture<>();
+		CompletableFuture<String> stage = own.thenApply((first) -> app.accounts.blocking(null));
+		as("ada", () -> own.complete(""));
+		assertThat(stage).isCompletedWithValue(ADA);
+	}
+
+	@Test
 	void fatalErrorOfAFallbackFailsTheFuture() {
 		fallback = () -> {
 			throw new NoClassDefFoundError();

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
@@ -28,7 +27,6 @@ import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.context.ThreadScope;
 import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.ResolvedCaller;
-import io.rpcnet.internal.log.MdcAccessor;
 import io.rpcnet.internal.security.Caller;
 
 /**
@@ -71,8 +69,6 @@ public final class CallerScope implements ThreadScope {
 	 */
 	public static CallerScope of(CallerSource callers, @Nullable RpcContext given, ContextView reactor,
 			@Nullable CallTracer tracer) {
-		// An application without services has not registered it
-		MdcAccessor.register(ContextRegistry.getInstance());
 		ResolvedCaller caller = callers.resolve(given, reactor, true).forThreads();
 		CallerValues values = new CallerValues(caller, reactor);
 		Context thread = ThreadLocals.capture();
@@ -144,8 +140,7 @@ public final class CallerScope implements ThreadScope {
 		try {
 			opened = nest(opened, mark(this));
 			if (foreign) {
-				// A tracer would not restore the hidden MDC keys of a span that stays
-				// current
+				// A tracer sets its MDC keys again only if the span changes
 				opened = nest(opened, ThreadLocals.only(Context.empty()));
 			}
 			opened = nest(opened, ThreadLocals.only(this.threadLocals));
@@ -158,11 +153,15 @@ public final class CallerScope implements ThreadScope {
 	}
 
 	/**
-	 * Enter the scope in the method that has created it. If the thread has the caller's
+	 * Run code in this scope, from the method that has created it. If the thread has the caller's
 	 * values anyway, changes to them outlast the scope, as after an ordinary method call.
 	 */
-	public RpcContext.Scope enterHere() {
-		return (this.start == Start.UNCHANGED) ? mark(this) : enter();
+	@SuppressWarnings("try")
+	public Object callHere(Code code) throws Throwable {
+		// This frame ends the stack walk of hideFromOtherCallers
+		try (RpcContext.Scope scope = (this.start == Start.UNCHANGED) ? mark(this) : enter()) {
+			return code.call();
+		}
 	}
 
 	private static RpcContext.Scope nest(RpcContext.Scope outer, RpcContext.Scope inner) {
@@ -200,8 +199,7 @@ public final class CallerScope implements ThreadScope {
 	public <T> Flux<T> around(Flux<T> code) {
 		boolean replaces = this.start != Start.UNCHANGED;
 		boolean propagated = !replaces && Hooks.isAutomaticContextPropagationEnabled();
-		// The context is empty if the subscriber has not captured the values of its
-		// thread
+		// An empty context has not captured the thread's values
 		return Flux.deferContextual((reactor) -> (propagated && !reactor.isEmpty()) ? code
 				: subscribeInside(code.contextWrite(this::putInto), replaces));
 	}
@@ -280,6 +278,13 @@ public final class CallerScope implements ThreadScope {
 		try (RpcContext.Scope scope = enter()) {
 			return code.get();
 		}
+	}
+
+	/** A method of the application. */
+	public interface Code {
+
+		@Nullable Object call() throws Throwable;
+
 	}
 
 	/** The state of the thread on which the caller was resolved. */

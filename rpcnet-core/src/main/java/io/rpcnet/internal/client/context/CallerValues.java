@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
+import io.micrometer.context.ContextRegistry;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
@@ -20,6 +21,7 @@ import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.context.ThreadScope;
 import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.credentials.ResolvedCaller.Origin;
+import io.rpcnet.internal.log.MdcAccessor;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
 import io.rpcnet.internal.security.SpringSecurityContexts;
@@ -36,6 +38,11 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 
 	static final @Nullable CallerContexts SECURITY = CallerContexts.areSupported() ? new SpringSecurityContexts(null)
 			: null;
+
+	static {
+		// An application without services has not registered it
+		MdcAccessor.register(ContextRegistry.getInstance());
+	}
 
 	/** Return whether two sets of thread-locals look the same to application code. */
 	static boolean areEqual(Context one, Context other) {
