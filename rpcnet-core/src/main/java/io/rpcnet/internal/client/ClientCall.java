@@ -85,18 +85,13 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	 * @param scope has the caller if that is resolved already
 	 * @param reactor the context of the subscriber
 	 */
-	static ClientCall of(Invocation invocation, @Nullable CallerScope scope, ContextView reactor) {
-		ClientMethod method = invocation.method();
-		@Nullable Object[] arguments = invocation.arguments();
+	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable CallerScope scope, ContextView reactor) {
 		RpcContext given = method.contextArgument(arguments);
 		ResolvedCaller caller = (scope != null) ? scope.caller()
 				: method.callers().resolve(given, reactor, method.sendsCaller());
 		TokenSource tokens = method.tokens();
 		CallToken token = (tokens != null) ? tokens.of(caller, reactor) : null;
-		ThreadCallerCheck check = invocation.check();
-		if (check != null) {
-			check.check(method, caller, token);
-		}
+		tracking.check(method, caller, token);
 		RpcContext handled = caller.handled();
 		RpcContext chosen = method.callers().withValues(caller, (given != null) ? given : caller.options());
 		ClientMethod.Policy policy = method.policy().get();
@@ -106,7 +101,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
 				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
 				caller, token);
-		call.files = method.codec().hasFileArguments() ? new FileArguments(method, arguments, invocation.fallback())
+		call.files = method.codec().hasFileArguments() ? new FileArguments(method, arguments, (tracking instanceof FallbackCall fallback) ? fallback : null)
 				: null;
 		return call;
 	}

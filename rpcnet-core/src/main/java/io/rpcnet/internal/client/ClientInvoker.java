@@ -48,7 +48,7 @@ public final class ClientInvoker {
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
 				checkThread(method, method.contextArgument(arguments));
 			}
-			return call(new Invocation(method, arguments), method.selector().hasChoice() ? fallback : null);
+			return call(method, arguments, CallerTracking.of(method), method.selector().hasChoice() ? fallback : null);
 		}
 	}
 
@@ -63,23 +63,22 @@ public final class ClientInvoker {
 		method.warnings().checkShared(method.contractMethod().route());
 	}
 
-	private static @Nullable Object call(Invocation invocation, @Nullable ClientFallback fallback) throws Throwable {
-		ClientMethod method = invocation.method();
+	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) throws Throwable {
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
-			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(invocation, fallback)
-					: await(invocation, fallback);
+			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments, tracking, fallback)
+					: await(method, arguments, tracking, fallback);
 		}
 		String route = method.contractMethod().route();
-		boolean named = method.callers().isNamedBy(method.contextArgument(invocation.arguments()));
+		boolean named = method.callers().isNamedBy(method.contextArgument(arguments));
 		if (method.contractMethod().result().many()) {
-			Flux<Object> items = (fallback != null) ? FallbackCall.many(fallback, invocation)
-					: ClientMethodFlux.of(invocation);
+			Flux<Object> items = (fallback != null) ? FallbackCall.many(fallback, method, arguments, tracking)
+					: ClientMethodFlux.of(method, arguments, tracking);
 			Flux<Object> results = hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode)
 					: items;
 			return adapter.fromPublisher(named ? results : method.warnings().checkHidden(route, results));
 		}
-		Mono<Object> result = single(invocation, fallback);
+		Mono<Object> result = single(method, arguments, tracking, fallback);
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? ContextualFuture.of(withCallersContext(result), method.tracer())
 				: adapter.fromPublisher(named ? result : method.warnings().checkHidden(route, result));
@@ -96,32 +95,27 @@ public final class ClientInvoker {
 		return !method.contractMethod().errors().isEmpty() && method.selector().hasChoice();
 	}
 
-	private static @Nullable Object suspend(Invocation invocation, @Nullable ClientFallback fallback) {
-		ClientMethod method = invocation.method();
-		@Nullable Object[] arguments = invocation.arguments();
+	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) {
 		Object continuation = arguments[arguments.length - 1];
-		Mono<Object> result = single(invocation, fallback);
+		Mono<Object> result = single(method, arguments, tracking, fallback);
 		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)
 				: Coroutines.awaitCompletion(result, continuation);
 	}
 
-	private static Mono<Object> single(Invocation invocation, @Nullable ClientFallback fallback) {
-		ClientMethod method = invocation.method();
-		Mono<Object> result = (fallback != null) ? FallbackCall.single(fallback, invocation, ClientInvoker::remote)
-				: remote(invocation);
+	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) {
+		Mono<Object> result = (fallback != null) ? FallbackCall.single(fallback, method, arguments, tracking, (call) -> remote(method, arguments, call))
+				: remote(method, arguments, tracking);
 		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
 	}
 
-	private static Mono<Object> remote(Invocation invocation) {
-		ClientMethod method = invocation.method();
+	private static Mono<Object> remote(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
 		Mono<Object> result = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
-				? ClientMethodFlux.of(invocation).next() : ClientMethodMono.of(invocation);
+				? ClientMethodFlux.of(method, arguments, tracking).next() : ClientMethodMono.of(method, arguments, tracking);
 		return method.contractMethod().result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
 	}
 
-	private static @Nullable Object await(Invocation invocation, @Nullable ClientFallback fallback) throws Throwable {
-		ClientMethod method = invocation.method();
+	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) throws Throwable {
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "
@@ -129,9 +123,9 @@ public final class ClientInvoker {
 							+ "If the caller has @RpcNonBlocking, you can also remove that annotation.")
 						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
 		}
-		FallbackCall call = (fallback != null) ? FallbackCall.blocking(fallback, invocation) : null;
+		FallbackCall call = (fallback != null) ? FallbackCall.blocking(fallback, method, arguments, tracking) : null;
 		try {
-			Object value = block(method, remote((call != null) ? invocation.with(call) : invocation));
+			Object value = block(method, remote(method, arguments, (call != null) ? call : tracking));
 			return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
 		}
 		catch (RuntimeException ex) {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
@@ -11,14 +12,20 @@ import io.rpcnet.internal.client.context.CallerScope;
  */
 final class ClientMethodFlux extends Flux<Object> {
 
-	private final Invocation invocation;
+	private final ClientMethod method;
 
-	private ClientMethodFlux(Invocation invocation) {
-		this.invocation = invocation;
+private final @Nullable Object[] arguments;
+
+private final CallerTracking tracking;
+
+	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+		this.method = method;
+this.arguments = arguments;
+this.tracking = tracking;
 	}
 
-	static Flux<Object> of(Invocation invocation) {
-		return onAssembly(new ClientMethodFlux(invocation));
+	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+		return onAssembly(new ClientMethodFlux(method, arguments, tracking));
 	}
 
 	@Override
@@ -26,8 +33,8 @@ final class ClientMethodFlux extends Flux<Object> {
 		ClientCall call;
 		Flux<Object> results;
 		try {
-			CallerScope scope = this.invocation.scope(actual.currentContext());
-			call = ClientCall.of(this.invocation, scope, actual.currentContext());
+			CallerScope scope = this.tracking.scope(this.method, this.arguments, actual.currentContext());
+			call = ClientCall.of(this.method, this.arguments, this.tracking, scope, actual.currentContext());
 			results = call.clientMethod().interceptors().isEmpty() ? send(call)
 					: new InterceptedCall(call, scope, ClientMethodFlux::send).results();
 		}

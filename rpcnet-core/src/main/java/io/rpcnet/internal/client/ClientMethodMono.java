@@ -15,14 +15,20 @@ import io.rpcnet.internal.contract.ResultStyle;
  */
 final class ClientMethodMono extends Mono<Object> {
 
-	private final Invocation invocation;
+	private final ClientMethod method;
 
-	private ClientMethodMono(Invocation invocation) {
-		this.invocation = invocation;
+private final @Nullable Object[] arguments;
+
+private final CallerTracking tracking;
+
+	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+		this.method = method;
+this.arguments = arguments;
+this.tracking = tracking;
 	}
 
-	static Mono<Object> of(Invocation invocation) {
-		return onAssembly(new ClientMethodMono(invocation));
+	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+		return onAssembly(new ClientMethodMono(method, arguments, tracking));
 	}
 
 	@Override
@@ -30,8 +36,8 @@ final class ClientMethodMono extends Mono<Object> {
 		ClientCall call;
 		CorePublisher<Object> result;
 		try {
-			CallerScope scope = this.invocation.scope(actual.currentContext());
-			call = ClientCall.of(this.invocation, scope, actual.currentContext());
+			CallerScope scope = this.tracking.scope(this.method, this.arguments, actual.currentContext());
+			call = ClientCall.of(this.method, this.arguments, this.tracking, scope, actual.currentContext());
 			result = result(call, scope);
 		}
 		catch (Throwable ex) {

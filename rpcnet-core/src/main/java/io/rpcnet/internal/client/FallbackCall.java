@@ -19,60 +19,57 @@ import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.credentials.CallToken;
+import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The fallback of one call.
  *
+ * @param tracking that of the publisher
  * @param scope has the caller of the call
  * @param consumed the number of streams and files that cannot be read again, which all
  * subscriptions with these arguments share
  */
-record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerScope scope,
-		AtomicInteger consumed) {
+record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, CallerScope scope,
+		AtomicInteger consumed) implements CallerTracking {
 
 	/** Create the fallback of a blocking call on this thread. */
-	static FallbackCall blocking(ClientFallback fallback, Invocation invocation) {
-		ClientMethod method = invocation.method();
-		CallerScope scope = CallerScope.ofThread(method.callers(), method.contextArgument(invocation.arguments()),
+	static FallbackCall blocking(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+		CallerScope scope = CallerScope.ofThread(method.callers(), method.contextArgument(arguments),
 				method.tracer());
-		return new FallbackCall(fallback, method, invocation.arguments(), scope, countConsumed(invocation));
+		return new FallbackCall(fallback, method, arguments, tracking, scope, countConsumed(method, arguments));
 	}
 
 	/** Make a call with one result for each subscription. */
-	static Mono<Object> single(ClientFallback fallback, Invocation invocation,
-			Function<Invocation, Mono<Object>> remote) {
-		AtomicInteger consumed = countConsumed(invocation);
+	static Mono<Object> single(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+			Function<FallbackCall, Mono<Object>> remote) {
+		AtomicInteger consumed = countConsumed(method, arguments);
 		return Mono.deferContextual((reactor) -> {
-			FallbackCall call = of(fallback, invocation, reactor, consumed);
-			return remote.apply(invocation.with(call))
+			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, method.scope(arguments, reactor), consumed);
+			return remote.apply(call)
 				.onErrorResume(call::appliesTo, (failure) -> call.respond(failure).next());
 		});
 	}
 
 	/** Make a call with many results for each subscription. */
-	static Flux<Object> many(ClientFallback fallback, Invocation invocation) {
-		AtomicInteger consumed = countConsumed(invocation);
+	static Flux<Object> many(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+		AtomicInteger consumed = countConsumed(method, arguments);
 		return Flux.deferContextual((reactor) -> {
-			FallbackCall call = of(fallback, invocation, reactor, consumed);
+			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, method.scope(arguments, reactor), consumed);
 			AtomicBoolean emitted = new AtomicBoolean();
-			return ClientMethodFlux.of(invocation.with(call))
+			return ClientMethodFlux.of(method, arguments, call)
 				.doOnNext((item) -> emitted.setRelease(true))
 				.onErrorResume((failure) -> !emitted.get() && call.appliesTo(failure), call::respond);
 		});
 	}
 
-	private static FallbackCall of(ClientFallback fallback, Invocation invocation, ContextView reactor,
-			AtomicInteger consumed) {
-		return new FallbackCall(fallback, invocation.method(), invocation.arguments(),
-				invocation.method().scope(invocation.arguments(), reactor), consumed);
-	}
+	
 
 	/** Replace a stream argument by one that records its use. */
-	private static AtomicInteger countConsumed(Invocation invocation) {
+	private static AtomicInteger countConsumed(ClientMethod method, @Nullable Object[] arguments) {
 		AtomicInteger consumed = new AtomicInteger();
-		@Nullable Object[] arguments = invocation.arguments();
-		ContractMethod.Stream stream = invocation.method().contractMethod().stream();
+		ContractMethod.Stream stream = method.contractMethod().stream();
 		Object items = (stream != null) ? arguments[stream.position()] : null;
 		if (stream != null && items != null) {
 			arguments[stream.position()] = stream.adapter()
@@ -81,7 +78,17 @@ record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Obje
 		return consumed;
 	}
 
-	boolean appliesTo(Throwable failure) {
+	@Override
+public CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
+return this.scope;
+}
+
+@Override
+public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
+this.tracking.check(method, caller, token);
+}
+
+boolean appliesTo(Throwable failure) {
 		return ClientFallback.reason(failure) != null && this.consumed.get() == 0;
 	}
 

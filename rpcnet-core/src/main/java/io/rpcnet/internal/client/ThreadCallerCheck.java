@@ -1,7 +1,9 @@
 package io.rpcnet.internal.client;
 
 import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
 
+import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.credentials.TokenRelay;
@@ -11,18 +13,18 @@ import io.rpcnet.internal.credentials.TokenRelay;
  * looks like another subscriber, so it must not get the caller of an earlier
  * subscription. But it must not become anonymous unnoticed either.
  */
-final class ThreadCallerCheck {
+final class ThreadCallerCheck implements CallerTracking {
 
 	/** What an earlier subscription has found on its thread, or null. */
 	private volatile @Nullable String found;
 
-	/**
-	 * Check a subscription.
-	 * @param token the token that it would send, or null
-	 * @throws IllegalStateException in explicit mode, if this or an earlier subscription
-	 * depends on its thread
-	 */
-	void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
+	@Override
+public @Nullable CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
+return method.interceptors().isEmpty() ? null : method.scope(arguments, reactor);
+}
+
+@Override
+public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
 		if (caller.origin() != ResolvedCaller.Origin.THREAD) {
 			return;
 		}

@@ -35,7 +35,7 @@ public final class SecurityContexts {
 
 	/** Return the entry for the user of this thread, if it has one. */
 	public static ContextView ofThread() {
-		return present ? Library.snapshot() : Context.empty();
+		return present ? Library.ofThread() : Context.empty();
 	}
 
 	/** Return only the entries for the user. */
@@ -57,11 +57,14 @@ public final class SecurityContexts {
 	}
 
 	/**
-	 * Give the thread-local holder the user of the reactive one. It stays empty if that
+	 * Return a snapshot of a user, in which the thread-local holder has the user of the reactive one. It stays empty if that
 	 * user is not available yet, as while a web session is loaded.
 	 */
 	public static ContextView forBothHolders(ContextView user) {
-		return hasReactive(user) ? Library.copyReactive(Context.of(user).delete(THREAD_KEY)) : user;
+if (user.isEmpty()) {
+return user;
+}
+		return hasReactive(user) ? Library.copyReactive(Context.of(user).delete(THREAD_KEY)) : Library.snapshot(user);
 	}
 
 	/** Replace both entries by those of a user, who may lack one or both. */
@@ -96,15 +99,16 @@ public final class SecurityContexts {
 			return (loaded != null) ? user.put(THREAD_KEY, loaded) : user;
 		}
 
-		// A pooled thread may set its next user in the same context
-		static ContextView snapshot() {
+		static ContextView ofThread() {
 			SecurityContext context = SecurityContextHolder.getContext();
-			Authentication user = context.getAuthentication();
-			if (user == null) {
-				return Context.empty();
-			}
-			return Context.of(THREAD_KEY,
-					(context.getClass() == SecurityContextImpl.class) ? new SecurityContextImpl(user) : context);
+			return (context.getAuthentication() != null) ? Context.of(THREAD_KEY, context) : Context.empty();
+		}
+
+		// A pooled thread may set its next user in the same context
+		static ContextView snapshot(ContextView user) {
+			SecurityContext context = user.get(THREAD_KEY);
+			Authentication authentication = context.getAuthentication();
+			return (authentication != null && context.getClass() == SecurityContextImpl.class) ? Context.of(THREAD_KEY, new SecurityContextImpl(authentication)) : user;
 		}
 
 	}
