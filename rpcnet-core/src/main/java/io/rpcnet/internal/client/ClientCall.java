@@ -85,7 +85,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	 * @param scope has the caller if that is resolved already
 	 * @param reactor the context of the subscriber
 	 */
-	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable CallerScope scope, ContextView reactor) {
+	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+			@Nullable CallerScope scope, ContextView reactor) {
 		RpcContext given = method.contextArgument(arguments);
 		ResolvedCaller caller = (scope != null) ? scope.caller()
 				: method.callers().resolve(given, reactor, method.sendsCaller());
@@ -101,7 +102,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
 				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
 				caller, token);
-		call.files = method.codec().hasFileArguments() ? new FileArguments(method, arguments, (tracking instanceof FallbackCall fallback) ? fallback : null)
+		call.files = method.codec().hasFileArguments()
+				? new FileArguments(method, arguments, (tracking instanceof FallbackCall fallback) ? fallback : null)
 				: null;
 		return call;
 	}

@@ -63,11 +63,12 @@ public final class ClientInvoker {
 		method.warnings().checkShared(method.contractMethod().route());
 	}
 
-	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) throws Throwable {
+	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+			@Nullable ClientFallback fallback) throws Throwable {
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
-			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING) ? suspend(method, arguments, tracking, fallback)
-					: await(method, arguments, tracking, fallback);
+			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING)
+					? suspend(method, arguments, tracking, fallback) : await(method, arguments, tracking, fallback);
 		}
 		String route = method.contractMethod().route();
 		boolean named = method.callers().isNamedBy(method.contextArgument(arguments));
@@ -95,27 +96,32 @@ public final class ClientInvoker {
 		return !method.contractMethod().errors().isEmpty() && method.selector().hasChoice();
 	}
 
-	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) {
+	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+			@Nullable ClientFallback fallback) {
 		Object continuation = arguments[arguments.length - 1];
 		Mono<Object> result = single(method, arguments, tracking, fallback);
 		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)
 				: Coroutines.awaitCompletion(result, continuation);
 	}
 
-	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) {
-		Mono<Object> result = (fallback != null) ? FallbackCall.single(fallback, method, arguments, tracking, (call) -> remote(method, arguments, call))
+	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+			@Nullable ClientFallback fallback) {
+		Mono<Object> result = (fallback != null)
+				? FallbackCall.single(fallback, method, arguments, tracking, (call) -> remote(method, arguments, call))
 				: remote(method, arguments, tracking);
 		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
 	}
 
 	private static Mono<Object> remote(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
 		Mono<Object> result = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
-				? ClientMethodFlux.of(method, arguments, tracking).next() : ClientMethodMono.of(method, arguments, tracking);
+				? ClientMethodFlux.of(method, arguments, tracking).next()
+				: ClientMethodMono.of(method, arguments, tracking);
 		return method.contractMethod().result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
 	}
 
-	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, @Nullable ClientFallback fallback) throws Throwable {
+	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+			@Nullable ClientFallback fallback) throws Throwable {
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "

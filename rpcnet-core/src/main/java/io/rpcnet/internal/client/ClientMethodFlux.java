@@ -14,14 +14,14 @@ final class ClientMethodFlux extends Flux<Object> {
 
 	private final ClientMethod method;
 
-private final @Nullable Object[] arguments;
+	private final @Nullable Object[] arguments;
 
-private final CallerTracking tracking;
+	private final CallerTracking tracking;
 
 	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
 		this.method = method;
-this.arguments = arguments;
-this.tracking = tracking;
+		this.arguments = arguments;
+		this.tracking = tracking;
 	}
 
 	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {

@@ -17,14 +17,14 @@ final class ClientMethodMono extends Mono<Object> {
 
 	private final ClientMethod method;
 
-private final @Nullable Object[] arguments;
+	private final @Nullable Object[] arguments;
 
-private final CallerTracking tracking;
+	private final CallerTracking tracking;
 
 	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
 		this.method = method;
-this.arguments = arguments;
-this.tracking = tracking;
+		this.arguments = arguments;
+		this.tracking = tracking;
 	}
 
 	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {

@@ -31,40 +31,40 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * @param consumed the number of streams and files that cannot be read again, which all
  * subscriptions with these arguments share
  */
-record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, CallerScope scope,
-		AtomicInteger consumed) implements CallerTracking {
+record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+		CallerScope scope, AtomicInteger consumed) implements CallerTracking {
 
 	/** Create the fallback of a blocking call on this thread. */
-	static FallbackCall blocking(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
-		CallerScope scope = CallerScope.ofThread(method.callers(), method.contextArgument(arguments),
-				method.tracer());
+	static FallbackCall blocking(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
+			CallerTracking tracking) {
+		CallerScope scope = CallerScope.ofThread(method.callers(), method.contextArgument(arguments), method.tracer());
 		return new FallbackCall(fallback, method, arguments, tracking, scope, countConsumed(method, arguments));
 	}
 
 	/** Make a call with one result for each subscription. */
-	static Mono<Object> single(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			Function<FallbackCall, Mono<Object>> remote) {
+	static Mono<Object> single(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
+			CallerTracking tracking, Function<FallbackCall, Mono<Object>> remote) {
 		AtomicInteger consumed = countConsumed(method, arguments);
 		return Mono.deferContextual((reactor) -> {
-			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, method.scope(arguments, reactor), consumed);
-			return remote.apply(call)
-				.onErrorResume(call::appliesTo, (failure) -> call.respond(failure).next());
+			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking,
+					method.scope(arguments, reactor), consumed);
+			return remote.apply(call).onErrorResume(call::appliesTo, (failure) -> call.respond(failure).next());
 		});
 	}
 
 	/** Make a call with many results for each subscription. */
-	static Flux<Object> many(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+	static Flux<Object> many(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
+			CallerTracking tracking) {
 		AtomicInteger consumed = countConsumed(method, arguments);
 		return Flux.deferContextual((reactor) -> {
-			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, method.scope(arguments, reactor), consumed);
+			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking,
+					method.scope(arguments, reactor), consumed);
 			AtomicBoolean emitted = new AtomicBoolean();
 			return ClientMethodFlux.of(method, arguments, call)
 				.doOnNext((item) -> emitted.setRelease(true))
 				.onErrorResume((failure) -> !emitted.get() && call.appliesTo(failure), call::respond);
 		});
 	}
-
-	
 
 	/** Replace a stream argument by one that records its use. */
 	private static AtomicInteger countConsumed(ClientMethod method, @Nullable Object[] arguments) {
@@ -79,16 +79,16 @@ record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Obje
 	}
 
 	@Override
-public CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
-return this.scope;
-}
+	public CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
+		return this.scope;
+	}
 
-@Override
-public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
-this.tracking.check(method, caller, token);
-}
+	@Override
+	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
+		this.tracking.check(method, caller, token);
+	}
 
-boolean appliesTo(Throwable failure) {
+	boolean appliesTo(Throwable failure) {
 		return ClientFallback.reason(failure) != null && this.consumed.get() == 0;
 	}
 

@@ -19,12 +19,12 @@ final class ThreadCallerCheck implements CallerTracking {
 	private volatile @Nullable String found;
 
 	@Override
-public @Nullable CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
-return method.interceptors().isEmpty() ? null : method.scope(arguments, reactor);
-}
+	public @Nullable CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
+		return method.interceptors().isEmpty() ? null : method.scope(arguments, reactor);
+	}
 
-@Override
-public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
+	@Override
+	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
 		if (caller.origin() != ResolvedCaller.Origin.THREAD) {
 			return;
 		}

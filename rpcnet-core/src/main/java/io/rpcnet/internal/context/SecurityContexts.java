@@ -57,13 +57,14 @@ public final class SecurityContexts {
 	}
 
 	/**
-	 * Return a snapshot of a user, in which the thread-local holder has the user of the reactive one. It stays empty if that
-	 * user is not available yet, as while a web session is loaded.
+	 * Return a snapshot of a user, in which the thread-local holder has the user of the
+	 * reactive one. It stays empty if that user is not available yet, as while a web
+	 * session is loaded.
 	 */
 	public static ContextView forBothHolders(ContextView user) {
-if (user.isEmpty()) {
-return user;
-}
+		if (user.isEmpty()) {
+			return user;
+		}
 		return hasReactive(user) ? Library.copyReactive(Context.of(user).delete(THREAD_KEY)) : Library.snapshot(user);
 	}
 
@@ -108,7 +109,8 @@ return user;
 		static ContextView snapshot(ContextView user) {
 			SecurityContext context = user.get(THREAD_KEY);
 			Authentication authentication = context.getAuthentication();
-			return (authentication != null && context.getClass() == SecurityContextImpl.class) ? Context.of(THREAD_KEY, new SecurityContextImpl(authentication)) : user;
+			return (authentication != null && context.getClass() == SecurityContextImpl.class)
+					? Context.of(THREAD_KEY, new SecurityContextImpl(authentication)) : user;
 		}
 
 	}

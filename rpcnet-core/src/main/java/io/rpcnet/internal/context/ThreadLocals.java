@@ -211,7 +211,8 @@ public final class ThreadLocals {
 	}
 
 	private static boolean isReplaced(Object key) {
-		return key != RpcContext.class && !SecurityContexts.THREAD_KEY.equals(key) && !Slf4jThreadLocalAccessor.KEY.equals(key);
+		return key != RpcContext.class && !SecurityContexts.THREAD_KEY.equals(key)
+				&& !Slf4jThreadLocalAccessor.KEY.equals(key);
 	}
 
 	// The user of a web filter need not be the caller

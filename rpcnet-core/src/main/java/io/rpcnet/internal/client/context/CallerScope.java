@@ -153,8 +153,9 @@ public final class CallerScope implements ThreadScope {
 	}
 
 	/**
-	 * Run code in this scope, from the method that has created it. If the thread has the caller's
-	 * values anyway, changes to them outlast the scope, as after an ordinary method call.
+	 * Run code in this scope, from the method that has created it. If the thread has the
+	 * caller's values anyway, changes to them outlast the scope, as after an ordinary
+	 * method call.
 	 */
 	@SuppressWarnings("try")
 	public Object callHere(Code code) throws Throwable {
