@@ -293,6 +293,19 @@ class OutgoingCallerTests {
 	}
 
 	@Test
+	@SuppressWarnings("try")
+	void stageDoesNotGetTheMdcOfTheUserWhoCompletesIt() {
+		CompletableFuture<String> call = app.accounts.future(null);
+		call.join();
+		CompletableFuture<String> shared = call.newIncompleteFuture();
+		CompletableFuture<String> stage = as("ada", () -> shared.thenApply((first) -> MDC.get("order")));
+		try (MDC.MDCCloseable order = MDC.putCloseable("order", "of Bob")) {
+			as("bob", () -> shared.complete(""));
+		}
+		assertThat(stage).isCompletedWithValue(null);
+	}
+
+	@Test
 	void broadcastKeepsItsCallerInItsFunctionAndInLaterCalls() {
 		Flux<String> shared = app.broadcast
 			.call(Accounts.class, (node) -> Flux.concat(Mono.just(current()), node.mono(), node.mono()))

@@ -23,6 +23,7 @@ import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.context.SecurityContexts;
 import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.context.ThreadScope;
 import io.rpcnet.internal.credentials.CallerSource;
@@ -133,9 +134,7 @@ public final class CallerScope implements ThreadScope {
 	@Override
 	@SuppressWarnings("try")
 	public RpcContext.Scope enter() {
-		RpcContext other = RpcContext.handled();
-		boolean foreign = this.start == Start.OTHER_THREAD
-				|| (other != null && !InternalRpcContext.areOfSameCall(other, caller().context()));
+		boolean foreign = this.start == Start.OTHER_THREAD || threadHasOtherCaller();
 		RpcContext.Scope opened = foreign ? CallLabels.hideMdc() : CallLabels.saveMdc();
 		try {
 			opened = nest(opened, mark(this));
@@ -150,6 +149,12 @@ public final class CallerScope implements ThreadScope {
 			opened.close();
 			throw ex;
 		}
+	}
+
+	private boolean threadHasOtherCaller() {
+		RpcContext other = RpcContext.handled();
+		return (other != null) ? !InternalRpcContext.areOfSameCall(other, this.caller.context())
+				: SecurityContexts.haveOtherUser(SecurityContexts.ofThread(), this.threadLocals);
 	}
 
 	/**

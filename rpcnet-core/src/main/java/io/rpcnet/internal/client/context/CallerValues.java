@@ -103,7 +103,7 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 		if (!ownsThread()) {
 			// A caller without a trace joins that of the subscription
 			Context traced = ThreadLocals.observation(this.reactor).putAll(stored().readOnly());
-			return identify(traced.putAll(thread.readOnly()).putAll(ThreadLocals.of(subscriber()).readOnly()), user());
+			return identify(traced.putAll(thread.readOnly()).putAll(ofSubscriber()), user());
 		}
 		// The code of a handler may have replaced the verified user
 		boolean keepsUser = this.caller.user() == null && SecurityContexts.user(thread) != null;
@@ -125,6 +125,12 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 		}
 		return (context != null && this.caller.origin() == Origin.ARGUMENT)
 				? InternalRpcContext.writeCaller(context, values) : values;
+	}
+
+	// Calls would ignore changed values if a captured context became current
+	private ContextView ofSubscriber() {
+		Context values = ThreadLocals.of(subscriber());
+		return this.caller.isCaptured() ? values.delete(RpcContext.class) : values;
 	}
 
 	private Context subscriber() {
