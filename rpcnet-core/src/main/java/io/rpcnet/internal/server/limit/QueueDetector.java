@@ -50,6 +50,8 @@ final class QueueDetector {
 
 	private double lastRate;
 
+	private boolean wasMostlySlow;
+
 	private double lastFastest;
 
 	private double lastSlowest;
@@ -84,6 +86,7 @@ final class QueueDetector {
 		}
 		this.capacity = Math.max(round.slowRate(), this.lastRate);
 		this.lastRate = round.slowRate();
+		this.wasMostlySlow = round.isMostlySlow();
 		this.lastFastest = round.fastest();
 		this.lastSlowest = round.slowest();
 		this.lastInFlight = round.inFlight();
@@ -128,7 +131,9 @@ final class QueueDetector {
 
 	// More in-flight calls yield no more results, and only wait longer
 	private boolean isRising(Round round) {
-		boolean flat = round.slowRate() > this.lastRate / FLAT && round.slowRate() < this.lastRate * FLAT;
+		// The round in which a queue begins to fill does not show its capacity yet
+		boolean flat = !this.wasMostlySlow
+				|| (round.slowRate() > this.lastRate / FLAT && round.slowRate() < this.lastRate * FLAT);
 		// A few overdue results are enough, if each is slower than those before
 		boolean enough = (round.isOverdue() && round.fastest() > this.lastSlowest)
 				|| (round.isMostlySlow() && round.slowResults() >= MIN_RESULTS && flat);

@@ -39,6 +39,8 @@ class HiddenQueueTests {
 	static Stream<Arguments> overloads() {
 		return Stream.of(overload("timeout of 100 ms", 0.95, 1, 5, (node) -> node.pooled(0.1, FAST, TRIPLE)),
 				overload("timeout of 10 s", 0.95, 20, 100, (node) -> node.pooled(10, SLOW, SLOW_TRIPLE)),
+				overload("timeout of 10 s, small pool", 0.95, 8, 68,
+						(node) -> node.connections(2).pooled(10, Work.about(0.1), 8, 5, 68, 60)),
 				overload("slight overload", 0.9, 1, 5, (node) -> node.pooled(0.1, FAST, 1, 400, 5, 1920)),
 				overload("tenfold load", 0.7, 1, 3, (node) -> node.pooled(0.1, FAST, 1, 400, 3, 16000)),
 				overload("varying work", 0.9, 1, 5, (node) -> node.pooled(0.1, Work.about(0.005, 1), TRIPLE)),
