@@ -11,6 +11,7 @@ import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.util.ClassUtils;
+import reactor.core.Fuseable;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -98,12 +99,26 @@ public final class SecurityContexts {
 		}
 
 		static ContextView copyReactive(Context user) {
+			Object loaded = loadNow(user);
+			return (loaded != null) ? user.put(THREAD_KEY, loaded) : user;
+		}
+
+		private static @Nullable Object loadNow(Context user) {
+			// The entry of an RPC handler is a Mono.just, which needs no subscription
+			if (user.<Object>get((Object) SecurityContext.class) instanceof Fuseable.ScalarCallable<?> known) {
+				try {
+					return known.call();
+				}
+				catch (Exception ex) {
+					// Like a user that fails to load
+					return null;
+				}
+			}
 			CompletableFuture<@Nullable SecurityContext> loading = ReactiveSecurityContextHolder.getContext()
 				.onErrorComplete()
 				.contextWrite(user)
 				.toFuture();
-			SecurityContext loaded = loading.getNow(null);
-			return (loaded != null) ? user.put(THREAD_KEY, loaded) : user;
+			return loading.getNow(null);
 		}
 
 		static ContextView ofThread() {

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ClassUtils;
-import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
@@ -36,9 +34,6 @@ public final class TokenRelay implements TokenSource {
 	private static final boolean securityPresent = ClassUtils
 		.isPresent("org.springframework.security.oauth2.core.OAuth2Token", TokenRelay.class.getClassLoader());
 
-	/** Reading the reactive user needs a subscription, so only this many calls do. */
-	private static final int REACTIVE_CHECKS = 200;
-
 	private final String key;
 
 	/** Whether to warn if a call outside of an RPC handler has no token. */
@@ -47,8 +42,6 @@ public final class TokenRelay implements TokenSource {
 	private final Supplier<String> converter;
 
 	private final AtomicBoolean reportedSwitch = new AtomicBoolean();
-
-	private final AtomicInteger reactiveChecksLeft = new AtomicInteger(REACTIVE_CHECKS);
 
 	/** The classes of authentications that a warning has named. */
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
@@ -73,8 +66,7 @@ public final class TokenRelay implements TokenSource {
 		ContextView user = caller.user();
 		if (user == null) {
 			RpcContext handled = Objects.requireNonNull(caller.handled());
-			checkSwitchedUser(handled,
-					(caller.origin() == ResolvedCaller.Origin.SUBSCRIBER) ? reactor : Context.empty());
+			checkSwitchedUser(caller, handled, reactor);
 			return (CallIdentity.of(handled) instanceof Caller known) ? of(known) : CallToken.NOBODY;
 		}
 		CallToken token = securityPresent ? SecurityContextToken.of(user, reactor, this.lacking) : CallToken.NOBODY;
@@ -86,24 +78,33 @@ public final class TokenRelay implements TokenSource {
 		return token;
 	}
 
-	private void checkSwitchedUser(RpcContext handled, ContextView reactor) {
-		if (this.reportedSwitch.get()) {
-			return;
-		}
-		boolean onThread = InternalRpcContext.isEntered(handled) && isOtherUser(SecurityContexts.ofThread(), handled);
-		boolean reactive = SecurityContexts.hasReactive(reactor) && this.reactiveChecksLeft.get() > 0
-				&& this.reactiveChecksLeft.getAndDecrement() > 0
-				&& isOtherUser(SecurityContexts.forBothHolders(SecurityContexts.in(reactor)), handled);
-		if ((onThread || reactive) && !this.reportedSwitch.getAndSet(true)) {
-			logger.warn("The security context of an RPC handler has another user than its caller, but '{}' relays "
-					+ "the token of that caller. To call as another user, pass the result of an RpcContext.capture() "
-					+ "from that user's own request, or give the contract an RpcTokenProvider", this.key,
-					new IllegalStateException("The stack trace of the call"));
+	/** Warn once if a handler has replaced or removed the user whose token it relays. */
+	private void checkSwitchedUser(ResolvedCaller caller, RpcContext handled, ContextView reactor) {
+		if (!this.reportedSwitch.get() && hasSwitchedUser(caller, handled, reactor)
+				&& !this.reportedSwitch.getAndSet(true)) {
+			logger.warn("The security context of an RPC handler has another user than its caller, or none, but '{}' "
+					+ "relays the token of that caller. To call as another user, pass the result of an "
+					+ "RpcContext.capture() from that user's own request, or give the contract an RpcTokenProvider",
+					this.key, new IllegalStateException("The stack trace of the call"));
 		}
 	}
 
-	private static boolean isOtherUser(ContextView entries, RpcContext handled) {
-		Principal user = SecurityContexts.user(entries);
+	private static boolean hasSwitchedUser(ResolvedCaller caller, RpcContext handled, ContextView reactor) {
+		if (InternalRpcContext.isEntered(handled)) {
+			Principal user = SecurityContexts.user(SecurityContexts.ofThread());
+			// A handler that passes its context asks for the token of its caller
+			boolean removed = user == null && !caller.isPassedOn(reactor) && securityPresent
+					&& Authentications.isOfApplication(handled.principal());
+			if (removed || isOtherUser(user, handled)) {
+				return true;
+			}
+		}
+		return caller.origin() == ResolvedCaller.Origin.SUBSCRIBER && SecurityContexts.hasReactive(reactor)
+				&& isOtherUser(SecurityContexts.user(SecurityContexts.forBothHolders(SecurityContexts.in(reactor))),
+						handled);
+	}
+
+	private static boolean isOtherUser(@Nullable Principal user, RpcContext handled) {
 		if (user == null) {
 			return false;
 		}

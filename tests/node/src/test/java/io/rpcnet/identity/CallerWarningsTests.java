@@ -1,6 +1,7 @@
 package io.rpcnet.identity;
 
 import java.security.Principal;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -15,8 +16,10 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Mono;
 
@@ -31,7 +34,8 @@ import io.rpcnet.client.RpcClientFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the warnings about caches and call-local values that confuse callers.
+ * Tests for the warnings about caches, call-local values and handlers that confuse
+ * callers.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CallerWarningsTests {
@@ -39,6 +43,10 @@ class CallerWarningsTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip()
 		.properties("rpcnet.client.wait-for-worker=1m", "rpcnet.client.timeout=1m");
+
+	@RegisterExtension
+	private final NodesExtension encrypted = NodesExtension.withTls()
+		.properties("rpcnet.client.wait-for-worker=1m", "rpcnet.client.timeout=1m", "rpcnet.client.token.relay=true");
 
 	@ParameterizedTest
 	@ValueSource(classes = { Client.class, Service.class })
@@ -60,6 +68,55 @@ class CallerWarningsTests {
 		profiles.name("tea", null);
 		profiles.name("tea", null);
 		assertThat(output).containsOnlyOnce("ClaimedUser replaces the Authentication");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "clear", "switch" })
+	void handlerThatChangesItsUserIsReportedAlsoAfterManyCalls(String change, CapturedOutput output) {
+		Names names = this.encrypted
+			.start(Relaying.class, "--rpcnet.dev.enabled=true",
+					"--rpcnet.dev.directory=" + this.encrypted.newDirectory())
+			.getBean(Relaying.class).names;
+		String ada = Tokens.of("ada", Tokens.Kind.PLAIN);
+		Tokens.as(ada, () -> IntStream.range(0, 201).mapToObj((i) -> names.relay("none").block()).toList());
+		assertThat(output).doesNotContain("has another user than its caller");
+		assertThat(Tokens.as(ada, () -> names.relay(change).block())).isEqualTo("ada");
+		assertThat(output).containsOnlyOnce("has another user than its caller");
+	}
+
+	@RpcContract(name = "caller.Names")
+	interface Names {
+
+		Mono<String> own(Principal caller);
+
+		Mono<String> relay(String change);
+
+	}
+
+	@RpcService
+	@EnableAutoConfiguration
+	@Import(Tokens.class)
+	static class Relaying implements Names {
+
+		@RpcClient
+		Names names;
+
+		@Override
+		public Mono<String> own(Principal caller) {
+			return Mono.just(caller.getName());
+		}
+
+		@Override
+		public Mono<String> relay(String change) {
+			Mono<String> name = this.names.own(null);
+			if (change.equals("clear")) {
+				SecurityContextHolder.clearContext();
+				return Mono.fromFuture(name.toFuture());
+			}
+			return change.equals("none") ? name : name.contextWrite(
+					ReactiveSecurityContextHolder.withAuthentication(new TestingAuthenticationToken("eve", null)));
+		}
+
 	}
 
 	@RpcContract(name = "caller.Profiles")
