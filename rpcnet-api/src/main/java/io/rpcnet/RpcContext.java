@@ -33,10 +33,10 @@ import reactor.util.context.ContextView;
  * Work that continues after the response keeps the request ID and the trace. Tags come
  * from the first of these sources that has any: this context, {@code @RpcClient}, the
  * method's properties, the contract's properties. With
- * {@code spring.reactor.context-propagation=auto}, Reactor hides the thread's context
+ * {@code spring.reactor.context-propagation=auto}, Reactor can hide the thread's context
  * from a {@code Mono} or {@code Flux} unless {@code block()} or {@code contextCapture()}
- * is called. The client logs a warning, once for each method, if a call loses its context
- * in this way.
+ * is called. The client logs a warning if one of a method's first 200 calls may lose its
+ * context in this way.
  * <p>
  * The context argument also determines whose token a call relays, if it comes from
  * {@link #capture()}, or if {@code rpcnet.client.token.relay-from} is {@code explicit}.

@@ -20,8 +20,10 @@ interface CallerTracking {
 	};
 
 	/** Return the tracking of a new publisher. */
-	static CallerTracking of(ClientMethod method) {
-		return method.sendsCaller() ? new ThreadCallerCheck() : NONE;
+	static CallerTracking of(ClientMethod method, @Nullable Object[] arguments) {
+		CallerTracking tracking = method.sendsCaller() ? new ThreadCallerCheck() : NONE;
+		return (method.followsSubscriber(arguments) && method.warnings().mayHideThread())
+				? new HiddenThreadCheck(tracking) : tracking;
 	}
 
 	/** Return the scope of a subscription, or null if no application code needs one. */
@@ -40,10 +42,11 @@ interface CallerTracking {
 	/**
 	 * Check the caller of a subscription.
 	 * @param token the token that it would send, or null
+	 * @param reactor the context of the subscriber
 	 * @throws IllegalStateException in explicit mode, if this or an earlier subscription
 	 * depends on its thread
 	 */
-	default void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
+	default void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token, ContextView reactor) {
 	}
 
 }

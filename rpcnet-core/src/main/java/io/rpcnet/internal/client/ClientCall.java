@@ -92,7 +92,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				: method.callers().resolve(given, reactor, method.sendsCaller());
 		TokenSource tokens = method.tokens();
 		CallToken token = (tokens != null) ? tokens.of(caller, reactor) : null;
-		tracking.check(method, caller, token);
+		tracking.check(method, caller, token, reactor);
 		RpcContext handled = caller.handled();
 		RpcContext chosen = method.callers().withValues(caller, (given != null) ? given : caller.options());
 		ClientMethod.Policy policy = method.policy().get();

@@ -48,7 +48,8 @@ public final class ClientInvoker {
 			if (style == ResultStyle.PLAIN || style == ResultStyle.FUTURE) {
 				checkThread(method, method.contextArgument(arguments));
 			}
-			return call(method, arguments, CallerTracking.of(method), method.selector().hasChoice() ? fallback : null);
+			return call(method, arguments, CallerTracking.of(method, arguments),
+					method.selector().hasChoice() ? fallback : null);
 		}
 	}
 
@@ -87,19 +88,15 @@ public final class ClientInvoker {
 			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING)
 					? suspend(method, arguments, tracking, fallback) : await(method, arguments, tracking, fallback);
 		}
-		String route = method.contractMethod().route();
-		boolean named = method.callers().isNamedBy(method.contextArgument(arguments));
 		if (method.contractMethod().result().many()) {
 			Flux<Object> items = (fallback != null) ? FallbackCall.many(fallback, method, arguments, tracking)
 					: ClientMethodFlux.of(method, arguments, tracking);
-			Flux<Object> results = hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode)
-					: items;
-			return adapter.fromPublisher(named ? results : method.warnings().checkHidden(route, results));
+			return adapter
+				.fromPublisher(hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode) : items);
 		}
 		Mono<Object> result = single(method, arguments, tracking, fallback);
 		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
-				? ContextualFuture.of(withCallersContext(result), method.tracer())
-				: adapter.fromPublisher(named ? result : method.warnings().checkHidden(route, result));
+				? ContextualFuture.of(withCallersContext(result), method.tracer()) : adapter.fromPublisher(result);
 	}
 
 	// Automatic context propagation replaces the thread-locals by the subscriber's
@@ -117,7 +114,7 @@ public final class ClientInvoker {
 			@Nullable ClientFallback fallback) {
 		Object continuation = arguments[arguments.length - 1];
 		Mono<Object> result = single(method, arguments, tracking, fallback);
-		if (method.sendsCaller() && !method.callers().isNamedBy(method.contextArgument(arguments))) {
+		if (method.sendsCaller() && !method.namesCaller(arguments)) {
 			method.warnings().checkCoroutine(method.contractMethod().route(), Coroutines.reactorContext(continuation));
 		}
 		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)

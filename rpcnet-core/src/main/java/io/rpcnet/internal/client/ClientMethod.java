@@ -18,6 +18,7 @@ import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenRelay;
@@ -81,6 +82,24 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	@Nullable RpcContext contextArgument(@Nullable Object[] arguments) {
 		int position = this.contractMethod.contextPosition();
 		return (position >= 0) ? (RpcContext) arguments[position] : null;
+	}
+
+	/** Return whether the context argument of a call determines its caller. */
+	public boolean namesCaller(@Nullable Object[] arguments) {
+		return this.callers.isNamedBy(contextArgument(arguments));
+	}
+
+	/** Return whether each subscriber of the result determines the caller of its call. */
+	boolean followsSubscriber(@Nullable Object[] arguments) {
+		return this.contractMethod.result().style() == ResultStyle.REACTIVE && !namesCaller(arguments);
+	}
+
+	/**
+	 * Give this thread the values of a subscriber that determines the caller.
+	 * @return the scope, to be closed on the same thread; null if nothing has changed
+	 */
+	RpcContext.@Nullable Scope propagate(@Nullable Object[] arguments, ContextView subscriber) {
+		return followsSubscriber(arguments) ? CallerScope.propagate(subscriber) : null;
 	}
 
 	/** Resolve the caller of a subscription, together with its thread-locals. */

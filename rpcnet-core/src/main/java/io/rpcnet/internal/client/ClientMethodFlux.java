@@ -5,6 +5,7 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Operators;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.internal.client.context.CallerScope;
 
 /**
@@ -29,7 +30,14 @@ final class ClientMethodFlux extends Flux<Object> {
 	}
 
 	@Override
+	@SuppressWarnings("try")
 	public void subscribe(CoreSubscriber<? super Object> actual) {
+		try (RpcContext.Scope propagated = this.method.propagate(this.arguments, actual.currentContext())) {
+			call(actual);
+		}
+	}
+
+	private void call(CoreSubscriber<? super Object> actual) {
 		ClientCall call;
 		Flux<Object> results;
 		try {

@@ -6,6 +6,7 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.FutureThreads;
 import io.rpcnet.internal.contract.ResultStyle;
@@ -32,7 +33,14 @@ final class ClientMethodMono extends Mono<Object> {
 	}
 
 	@Override
+	@SuppressWarnings("try")
 	public void subscribe(CoreSubscriber<? super Object> actual) {
+		try (RpcContext.Scope propagated = this.method.propagate(this.arguments, actual.currentContext())) {
+			call(actual);
+		}
+	}
+
+	private void call(CoreSubscriber<? super Object> actual) {
 		ClientCall call;
 		CorePublisher<Object> result;
 		try {

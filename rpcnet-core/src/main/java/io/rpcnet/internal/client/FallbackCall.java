@@ -18,7 +18,6 @@ import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.SpreadHandles;
 import io.rpcnet.internal.client.context.CallerScope;
 import io.rpcnet.internal.client.context.FutureThreads;
-import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.CallToken;
@@ -70,7 +69,7 @@ record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Obje
 
 	@SuppressWarnings("try")
 	private static CallerScope resolve(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
-		try (RpcContext.Scope propagated = CallerScope.needsPropagation(reactor) ? ThreadLocals.only(reactor) : null) {
+		try (RpcContext.Scope propagated = CallerScope.propagate(reactor)) {
 			return method.scope(arguments, reactor);
 		}
 	}
@@ -93,8 +92,8 @@ record FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Obje
 	}
 
 	@Override
-	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
-		this.tracking.check(method, caller, token);
+	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token, ContextView reactor) {
+		this.tracking.check(method, caller, token, reactor);
 	}
 
 	boolean appliesTo(Throwable failure) {

@@ -25,7 +25,7 @@ final class ThreadCallerCheck implements CallerTracking {
 	}
 
 	@Override
-	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token) {
+	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token, ContextView reactor) {
 		if (caller.origin() != ResolvedCaller.Origin.THREAD) {
 			return;
 		}

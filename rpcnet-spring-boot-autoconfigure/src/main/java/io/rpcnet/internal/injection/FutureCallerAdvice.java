@@ -15,7 +15,8 @@ import io.rpcnet.internal.proxy.ClientHandler;
 /**
  * The innermost advice of a typed client. For a method that returns a future, outer
  * advice may proceed on another thread, as a retry or a bulkhead does. If that thread has
- * no caller, this gives it the last known caller of the invocation.
+ * no caller, this gives it the last known caller of the invocation. In explicit mode, it
+ * only warns.
  */
 record FutureCallerAdvice(ClientHandler client) implements MethodInterceptor {
 
@@ -24,24 +25,33 @@ record FutureCallerAdvice(ClientHandler client) implements MethodInterceptor {
 
 	/** Record the caller of this thread, before other advice runs. */
 	static void remember(MethodInvocation invocation, ClientMethod method) {
-		if (method.sendsCaller() && !method.callers().isExplicit()
-				&& invocation instanceof ProxyMethodInvocation shared) {
-			ClientInvoker.checkCallback(method, invocation.getArguments());
-			shared.setUserAttribute(LAST_CALLER, ThreadCaller.of(method));
+		if (dependsOnThread(method, invocation) && invocation instanceof ProxyMethodInvocation shared) {
+			shared.setUserAttribute(LAST_CALLER,
+					ThreadCaller.of(method, ClientInvoker.checkCallback(method, invocation.getArguments())));
 		}
+	}
+
+	private static boolean dependsOnThread(ClientMethod method, MethodInvocation invocation) {
+		return method.contractMethod().result().style() == ResultStyle.FUTURE && method.sendsCaller()
+				&& !(method.callers().isExplicit() && method.namesCaller(invocation.getArguments()));
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		ClientMethod method = this.client.find(invocation.getMethod());
-		if (method == null || method.contractMethod().result().style() != ResultStyle.FUTURE || !method.sendsCaller()
+		if (method == null || !dependsOnThread(method, invocation)
 				|| !(invocation instanceof ProxyMethodInvocation shared)) {
 			return invocation.proceed();
 		}
-		ThreadCaller current = ThreadCaller.of(method);
+		ThreadCaller current = ThreadCaller.of(method, CallerScope.isInSharedCallback());
 		if (shared.getUserAttribute(LAST_CALLER) instanceof ThreadCaller last && last.thread() != current.thread()
 				&& current.scope().caller().isAnonymous()) {
-			return last.scope().call(invocation::proceed);
+			if (!method.callers().isExplicit()) {
+				return last.scope().call(invocation::proceed);
+			}
+			if (!last.scope().caller().isAnonymous()) {
+				method.warnings().warnOfMovedCall(method.contractMethod().route());
+			}
 		}
 		shared.setUserAttribute(LAST_CALLER, current);
 		return invocation.proceed();
@@ -50,8 +60,8 @@ record FutureCallerAdvice(ClientHandler client) implements MethodInterceptor {
 	private record ThreadCaller(Thread thread, CallerScope scope) {
 
 		@SuppressWarnings("try")
-		static ThreadCaller of(ClientMethod method) {
-			try (RpcContext.Scope hidden = CallerScope.isInSharedCallback() ? CallerScope.hide() : null) {
+		static ThreadCaller of(ClientMethod method, boolean inSharedCallback) {
+			try (RpcContext.Scope hidden = inSharedCallback ? CallerScope.hide() : null) {
 				return new ThreadCaller(Thread.currentThread(),
 						CallerScope.ofThread(method.callers(), null, method.tracer()));
 			}

@@ -6,6 +6,9 @@ import io.rpcnet.RpcContext
 import io.rpcnet.RpcService
 import io.rpcnet.client.RpcClientFactory
 import kotlinx.coroutines.asContextElement
+import kotlinx.coroutines.flow.Flow
+import kotlinx.coroutines.flow.flowOf
+import kotlinx.coroutines.flow.single
 import kotlinx.coroutines.reactor.ReactorContext
 import kotlinx.coroutines.reactor.mono
 import kotlinx.coroutines.runBlocking
@@ -51,7 +54,17 @@ class HiddenCallerTests {
 		assertThat(output).contains("first' may be called without", "second' may be called without")
 	}
 
+	@Test
+	fun flowHasTheTenantOfItsThreadLikeASuspendFunction() {
+		val tenants = nodes.start(Service::class.java).getBean(RpcClientFactory::class.java).create(Tenants::class.java)
+		Hooks.enableAutomaticContextPropagation()
+		tenant.set("acme")
+		assertThat(runBlocking { listOf(tenants.second(), tenants.all().single()) }).containsOnly("acme")
+	}
+
 	interface Tenants {
+
+		fun all(): Flow<String>
 
 		suspend fun first(context: RpcContext?): String?
 
@@ -67,6 +80,8 @@ class HiddenCallerTests {
 		override suspend fun first(context: RpcContext?) = tenant.get()
 
 		override suspend fun second() = tenant.get()
+
+		override fun all() = flowOf(tenant.get().orEmpty())
 
 	}
 

@@ -59,6 +59,7 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
@@ -120,6 +121,7 @@ class OutgoingCallerTests {
 			.start(Application.class, "--rpcnet.dev.enabled=true", "--rpcnet.dev.directory=" + nodes.newDirectory(),
 					"--rpcnet.client.timeout=1m", "--rpcnet.client.wait-for-worker=1m",
 					"--rpcnet.client.token.relay=true",
+					"--rpcnet.client.contracts[caller.Moved].token.relay-from=explicit",
 					"--rpcnet.client.contracts[caller.Explicit].token.relay-from=explicit")
 			.getBean(Application.class);
 	}
@@ -390,8 +392,8 @@ class OutgoingCallerTests {
 	void withAutomaticPropagationASharedResultLendsNothingToItsSubscribers() {
 		assumeTrue(this.auto);
 		Flux<String> broadcast = app.broadcast.call(Accounts.class, Accounts::mono).map(NodeAnswer::value);
-		for (Publisher<String> call : List.of(app.retried.plain(), app.accounts.mono(), app.accounts.stream(null),
-				broadcast)) {
+		for (Publisher<String> call : List.of(app.retried.plain(), app.retried.declaring(), app.retried.items(),
+				app.accounts.mono(), app.accounts.stream(null), broadcast)) {
 			Sinks.One<String> source = Sinks.one();
 			Mono<String> called = source.asMono().cache().flatMapMany((first) -> call).last();
 			Supplier<CompletableFuture<String>> subscribe = () -> called.contextCapture().toFuture();
@@ -400,6 +402,17 @@ class OutgoingCallerTests {
 			as("ada", () -> source.tryEmitValue(""));
 			assertThat(seen).map(CompletableFuture::join).containsExactly(ADA, "bob of null", NOBODY);
 		}
+	}
+
+	@Test
+	void inExplicitModeAdviceThatMovesAFutureAwayFromItsCallerWarnsOnce(CapturedOutput output) {
+		RpcContext ada = as("ada", RpcContext::capture);
+		assertThat(List.of(app.moved.repeated(null).join(), as("bob", () -> app.moved.repeated(ada)).join()))
+			.containsExactly(NOBODY, ADA);
+		assertThat(output).doesNotContain("'caller.Moved.repeated' is called anonymously");
+		assertThat(as("ada", () -> app.moved.repeated(null))).succeedsWithin(SOON).isEqualTo(NOBODY);
+		assertThat(StringUtils.countOccurrencesOf(output.toString(), "'caller.Moved.repeated' is called anonymously"))
+			.isEqualTo(this.auto ? 0 : 1);
 	}
 
 	@Test
@@ -542,9 +555,26 @@ class OutgoingCallerTests {
 
 		Mono<String> plain();
 
+		Mono<String> declaring() throws Rejected;
+
+		Flux<String> items() throws Rejected;
+
 		CompletableFuture<String> repeated();
 
 		String run(RpcContext context);
+
+	}
+
+	@RpcError(type = "caller/rejected")
+	@SuppressWarnings("serial")
+	public static class Rejected extends RuntimeException {
+
+	}
+
+	@RpcContract(name = "caller.Moved")
+	interface Moved {
+
+		CompletableFuture<String> repeated(RpcContext context);
 
 	}
 
@@ -573,7 +603,7 @@ class OutgoingCallerTests {
 	}
 
 	@RpcService
-	static class Service extends Responder implements Retried {
+	static class Service extends Responder implements Retried, Moved {
 
 		@Override
 		public String blocking(RpcContext context) {
@@ -591,6 +621,21 @@ class OutgoingCallerTests {
 		@Override
 		public Mono<String> plain() {
 			return Mono.just(blocking(null));
+		}
+
+		@Override
+		public Mono<String> declaring() {
+			return plain();
+		}
+
+		@Override
+		public Flux<String> items() {
+			return plain().flux();
+		}
+
+		@Override
+		public CompletableFuture<String> repeated(RpcContext context) {
+			return future(null);
 		}
 
 		@Override
@@ -642,6 +687,9 @@ class OutgoingCallerTests {
 
 		@RpcClient
 		Retried retried;
+
+		@RpcClient
+		Moved moved;
 
 		@Autowired
 		RpcBroadcast broadcast;

@@ -93,6 +93,15 @@ public final class CallerScope implements ThreadScope {
 		return !ThreadLocals.of(subscriber).isEmpty() || ContextWarnings.isSharedResultOnStack();
 	}
 
+	/**
+	 * Give this thread the values of a subscriber, if it {@link #needsPropagation needs}
+	 * them.
+	 * @return the scope, to be closed on the same thread; null if nothing has changed
+	 */
+	public static RpcContext.@Nullable Scope propagate(ContextView subscriber) {
+		return needsPropagation(subscriber) ? ThreadLocals.only(subscriber) : null;
+	}
+
 	/** Resolve the caller that a blocking call on this thread has. */
 	public static CallerScope ofThread(CallerSource callers, @Nullable RpcContext given, @Nullable CallTracer tracer) {
 		// The context that block() subscribes with
@@ -127,8 +136,8 @@ public final class CallerScope implements ThreadScope {
 
 	private static void checkCapture() {
 		CallerScope entered = running.get();
-		if (entered != null && !entered.caller.isAnonymous() && isInSharedCallback()) {
-			ContextWarnings.warnOfCapture();
+		if (entered != null && !entered.caller.isAnonymous()) {
+			ContextWarnings.checkCapture();
 		}
 	}
 

@@ -9,9 +9,7 @@ import io.micrometer.context.ContextRegistry;
 import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
-import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
@@ -29,7 +27,7 @@ import io.rpcnet.internal.context.ThreadLocals;
  * cached publisher, or a stage of a future that the first call has completed. Only the
  * stack shows this.</li>
  * <li><b>Hidden context</b>, for methods that return a publisher: with automatic context
- * propagation, Reactor replaces the thread-locals by the subscriber's context, which is
+ * propagation, operators replace the thread-locals by the subscriber's context, which is
  * empty after {@code subscribe()} or {@code toFuture()}. The call does not capture them
  * itself, because the subscriber may be shared by several callers.</li>
  * </ul>
@@ -48,8 +46,8 @@ public final class ContextWarnings {
 			.formatted(Pattern.quote(CallerScope.class.getName()), Pattern.quote(StageScope.class.getName())));
 
 	/**
-	 * A stack walk takes microseconds, and the other check adds an operator. So only this
-	 * many calls of a method are checked.
+	 * A stack walk takes microseconds, and the other check reads all thread-locals. So
+	 * only this many calls of a method are checked.
 	 */
 	private static final int CHECKED_CALLS = 200;
 
@@ -62,6 +60,8 @@ public final class ContextWarnings {
 	private final AtomicBoolean reportedResubscription = new AtomicBoolean();
 
 	private final AtomicBoolean reportedDependent = new AtomicBoolean();
+
+	private final AtomicBoolean reportedMove = new AtomicBoolean();
 
 	private volatile boolean reportedArgument;
 
@@ -125,13 +125,24 @@ public final class ContextWarnings {
 		}
 	}
 
-	/** Warn once that the caller of a shared callback is captured. */
-	static void warnOfCapture() {
-		if (!reportedCapture.getAndSet(true)) {
+	/** Warn once if a shared callback captures the caller of its thread. */
+	static void checkCapture() {
+		if (!reportedCapture.get() && isSharedResultOnStack() && !reportedCapture.getAndSet(true)) {
 			logger.warn(
 					"RpcContext.capture() is called from the callback of a future or a sink that several users may share, "
 							+ "so it captures the user who has produced the result. Call it before the callback",
 					new IllegalStateException("The stack trace of the callback"));
+		}
+	}
+
+	/** Warn once that advice has moved a call away from its caller in explicit mode. */
+	public void warnOfMovedCall(String route) {
+		if (!this.reportedMove.getAndSet(true)) {
+			logger.warn(
+					"'{}' is called anonymously, because an aspect, such as a thread pool bulkhead, sends it on "
+							+ "another thread, and explicit mode does not pass on the caller of the first thread. "
+							+ "Pass the handler's RpcContext or the result of RpcContext.capture() as an argument",
+					route);
 		}
 	}
 
@@ -146,21 +157,31 @@ public final class ContextWarnings {
 		}
 	}
 
-	public Mono<Object> checkHidden(String route, Mono<Object> result) {
-		return mayBeHidden() ? result.transformDeferredContextual((call, context) -> warnIfHidden(route, call, context))
-				: result;
+	/**
+	 * Return whether to check the subscribers of a publisher that this thread creates.
+	 * When one subscribes, Reactor may already have hidden the thread's context.
+	 */
+	public boolean mayHideThread() {
+		return Hooks.isAutomaticContextPropagationEnabled() && this.checksLeft.get() > 0
+				&& this.checksLeft.getAndDecrement() > 0 && threadHasContext();
 	}
 
-	public Flux<Object> checkHidden(String route, Flux<Object> results) {
-		return mayBeHidden()
-				? results.transformDeferredContextual((call, context) -> warnIfHidden(route, call, context)) : results;
+	/**
+	 * Warn once if a subscriber lacks the context that its publisher was created with.
+	 */
+	public void checkHidden(String route, ContextView subscriber) {
+		if (ThreadLocals.of(subscriber).isEmpty() && !this.reportedHidden.getAndSet(true)) {
+			logger.warn("'{}' may be called without the token, trace, request id and deadline of its thread, because "
+					+ "'spring.reactor.context-propagation=auto' hides them from subscribe() and toFuture(). "
+					+ "Add contextCapture() before that method", route);
+		}
 	}
 
 	/**
 	 * Warn once if a suspend function does not get the caller that its coroutine sees.
 	 */
 	public void checkCoroutine(String route, ContextView reactor) {
-		if (Hooks.isAutomaticContextPropagationEnabled() && lacksCallerOfThread(reactor)
+		if (Hooks.isAutomaticContextPropagationEnabled() && !this.reportedHidden.get() && lacksCallerOfThread(reactor)
 				&& !this.reportedHidden.getAndSet(true)) {
 			logger.warn("'{}' may be called without the token or the RpcCallLocal values of its thread, because with "
 					+ "'spring.reactor.context-propagation=auto' only the ReactorContext of its coroutine counts. "
@@ -177,20 +198,6 @@ public final class ContextWarnings {
 		CallLocalValues current = CallLocalAccessor.ofThread();
 		return (sent != null && current != null) ? !current.areAmong(sent.byBean())
 				: ThreadLocals.of(subscriber).isEmpty() && threadHasContext();
-	}
-
-	private boolean mayBeHidden() {
-		return Hooks.isAutomaticContextPropagationEnabled() && this.checksLeft.get() > 0
-				&& this.checksLeft.getAndDecrement() > 0;
-	}
-
-	private <T> T warnIfHidden(String route, T call, ContextView subscriber) {
-		if (ThreadLocals.of(subscriber).isEmpty() && threadHasContext() && !this.reportedHidden.getAndSet(true)) {
-			logger.warn("'{}' may be called without the token, trace, request id and deadline of its thread, because "
-					+ "'spring.reactor.context-propagation=auto' hides them from subscribe() and toFuture(). "
-					+ "Add contextCapture() before that method", route);
-		}
-		return call;
 	}
 
 	// Calls take nothing from the MDC

@@ -2,6 +2,7 @@ package io.rpcnet.internal.client.context;
 
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -13,6 +14,8 @@ import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.publisher.TestPublisher;
 import reactor.util.context.Context;
+
+import io.rpcnet.RpcContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,14 +60,13 @@ class ContextWarningsTests {
 	}
 
 	@Test
-	void onlyTheFirst200CallsGetAnOperator() {
+	@SuppressWarnings("try")
+	void onlyTheFirst200PublishersOfAMethodAreChecked() {
 		Hooks.enableAutomaticContextPropagation();
 		ContextWarnings warnings = new ContextWarnings();
-		Mono<Object> result = Mono.never();
-		for (int i = 0; i < 200; i++) {
-			assertThat(warnings.checkHidden("Stock.count", result)).isNotSameAs(result);
+		try (RpcContext.Scope scope = RpcContext.builder().build().makeCurrent()) {
+			assertThat(IntStream.range(0, 201).filter((call) -> warnings.mayHideThread())).hasSize(200);
 		}
-		assertThat(warnings.checkHidden("Stock.count", result)).isSameAs(result);
 	}
 
 	private static Boolean isShared(Function<Flux<Integer>, Publisher<Integer>> operator) {
