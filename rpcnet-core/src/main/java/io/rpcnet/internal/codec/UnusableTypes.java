@@ -27,6 +27,7 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 
 import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.OrderedCollections;
+import io.rpcnet.internal.codec.jackson.UnknownConstants;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
@@ -113,8 +114,8 @@ final class UnusableTypes {
 
 	// A module or an annotation that can create values replaces these deserializers
 	private @Nullable String find(@Nullable ValueDeserializer<?> deserializer, JavaType type) {
-		if (deserializer instanceof OrderedCollections.Deserializer ordered) {
-			return find(ordered.getDelegatee(), type);
+		if (deserializer instanceof OrderedCollections.Deserializer || deserializer instanceof UnknownConstants.Keys) {
+			return find(deserializer.getDelegatee(), type);
 		}
 		if (deserializer instanceof StdConvertingDeserializer && type.containedTypeCount() == 1
 				&& Contract.isOfFramework(type.getRawClass())) {

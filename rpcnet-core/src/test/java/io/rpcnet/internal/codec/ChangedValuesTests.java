@@ -6,7 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
@@ -25,6 +27,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ObjectUtils;
 
+import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.InitializedBeans.Constructors;
 import io.rpcnet.internal.codec.InitializedBeans.Selected;
@@ -47,11 +50,22 @@ class ChangedValuesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { WithDefault.class, WithCodedDefault.class })
-	void keyThatBecomesTheDefaultConstantIsReportedOnce(Class<?> type, CapturedOutput output) {
-		for (Class<?> map : List.of(Map.class, HashMap.class, EnumMap.class)) {
+	@ValueSource(classes = { Plain.class, WithCreator.class, WithDefault.class, WithCodedDefault.class })
+	void unknownKeyIsReportedOnce(Class<?> type, CapturedOutput output) {
+		for (Class<?> map : List.of(Map.class, HashMap.class, EnumMap.class, TreeMap.class, ConcurrentMap.class,
+				Map.Entry.class)) {
 			assertReported(type, output, Map.of(generic(map, type, Integer.class), "{%s:1}"));
 		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void namesInsideTheValuesOfAMapAreNoKeys(Format format, CapturedOutput output) {
+		PayloadCodec fresh = (format == Format.CBOR) ? Format.cbor() : Format.json();
+		assertThat(fresh.value(generic(HashMap.class, Plain.class, Object.class))
+			.decode(format.parse("{\"A\":{\"inner\":{}},\"NEW\":{\"other\":1}}")))
+			.isEqualTo(Map.of(Plain.A, Map.of("inner", Map.of())));
+		assertThat(output).contains("'NEW'").doesNotContain("'inner'");
 	}
 
 	private static void assertReported(Class<?> type, CapturedOutput output, Map<Type, String> places) {

@@ -3,23 +3,23 @@ package io.rpcnet.internal.codec.jackson;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JavaType;
-import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.NullValueProvider;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.impl.NullsConstantProvider;
 import tools.jackson.databind.deser.jdk.CollectionDeserializer;
 import tools.jackson.databind.deser.jdk.EnumSetDeserializer;
-import tools.jackson.databind.deser.jdk.JDKKeyDeserializer;
+import tools.jackson.databind.deser.jdk.MapEntryDeserializer;
+import tools.jackson.databind.deser.std.ContainerDeserializerBase;
 import tools.jackson.databind.jsontype.TypeDeserializer;
 import tools.jackson.databind.type.CollectionType;
+import tools.jackson.databind.type.MapType;
 
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 
@@ -40,12 +40,29 @@ final class EnumSetModifier extends ValueDeserializerModifier {
 	}
 
 	@Override
-	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
-		// A factory method may return null in spite of a default constant
-		return (type.getRawClass().isEnum() && keys instanceof JDKKeyDeserializer
-				&& Stream.of(type.getRawClass().getDeclaredMethods())
-					.noneMatch((method) -> method.isAnnotationPresent(JsonCreator.class)))
-							? unknownConstants(config, type).watch(keys, config) : keys;
+	public ValueDeserializer<?> modifyMapDeserializer(DeserializationConfig config, MapType type,
+			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
+		return watchKeys(config, type.getKeyType(), deserializer);
+	}
+
+	@Override
+	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
+			ValueDeserializer<?> deserializer) {
+		return (deserializer instanceof MapEntryDeserializer)
+				? watchKeys(config, description.getType().containedTypeOrUnknown(0), deserializer) : deserializer;
+	}
+
+	private ValueDeserializer<?> watchKeys(DeserializationConfig config, JavaType key, ValueDeserializer<?> map) {
+		return (key.isEnumType() && key.getValueHandler() == null && readsNamesAsKeys(map))
+				? unknownConstants(config, key).watchKeys(map) : map;
+	}
+
+	private static boolean readsNamesAsKeys(ValueDeserializer<?> map) {
+		if (Libraries.contain(map.getClass()) && map instanceof ContainerDeserializerBase<?> container) {
+			ValueInstantiator creators = container.getValueInstantiator();
+			return creators == null || !(creators.canCreateFromObjectWith() || creators.canCreateUsingDelegate());
+		}
+		return false;
 	}
 
 	private UnknownConstants unknownConstants(DeserializationConfig config, JavaType type) {

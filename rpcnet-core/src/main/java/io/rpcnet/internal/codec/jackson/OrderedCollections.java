@@ -83,9 +83,9 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 		return new Deserializer(deserializer, type, linked, null, null);
 	}
 
-	// EnumSetModifier extends Jackson's deserializers
+	// EnumSetModifier extends or wraps Jackson's deserializers
 	private static boolean isStandard(ValueDeserializer<?> deserializer) {
-		return Libraries.contain(deserializer.getClass())
+		return Libraries.contain(deserializer.getClass()) || deserializer instanceof UnknownConstants.Keys
 				|| deserializer.getClass().getEnclosingClass() == EnumSetModifier.class;
 	}
 

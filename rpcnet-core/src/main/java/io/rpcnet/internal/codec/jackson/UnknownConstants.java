@@ -15,15 +15,18 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.StringUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
+import tools.jackson.core.TokenStreamContext;
+import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanDescription;
+import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.KeyDeserializer;
 import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.jdk.EnumDeserializer;
+import tools.jackson.databind.deser.jdk.JDKKeyDeserializer;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
@@ -96,11 +99,8 @@ public final class UnknownConstants {
 		return new Values(standard);
 	}
 
-	// Jackson omits a key that is read as null only if its own deserializer is not
-	// wrapped
-	KeyDeserializer watch(KeyDeserializer standard, DeserializationConfig config) {
-		return (this.fallback != null && config.isEnabled(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE))
-				? new Keys(standard) : standard;
+	ValueDeserializer<?> watchKeys(ValueDeserializer<?> map) {
+		return new Keys(map, null);
 	}
 
 	private boolean isSubstitute(@Nullable Object constant) {
@@ -154,21 +154,64 @@ public final class UnknownConstants {
 
 	}
 
-	private final class Keys extends KeyDeserializer {
+	/**
+	 * Watches the keys of a map in the parser. Jackson omits the entry of an unknown
+	 * constant only if its own key deserializer is not wrapped.
+	 */
+	public final class Keys extends DelegatingDeserializer {
 
-		private final KeyDeserializer standard;
+		private final @Nullable KeyDeserializer keys;
 
-		private Keys(KeyDeserializer standard) {
-			this.standard = standard;
+		private Keys(ValueDeserializer<?> map, @Nullable KeyDeserializer keys) {
+			super(map);
+			this.keys = keys;
 		}
 
 		@Override
-		public @Nullable Object deserializeKey(String key, DeserializationContext context) {
-			Object constant = this.standard.deserializeKey(key, context);
-			if (isSubstitute(constant)) {
-				report(key, constant, context);
+		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> map) {
+			return new Keys(map, this.keys);
+		}
+
+		@Override
+		public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
+			ValueDeserializer<?> map = this._delegatee.createContextual(context, property);
+			KeyDeserializer found = context.findKeyDeserializer(context.constructType(UnknownConstants.this.type),
+					property);
+			return (found instanceof JDKKeyDeserializer) ? new Keys(map, found) : map;
+		}
+
+		@Override
+		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
+			return super.deserialize(watching(parser, context), context);
+		}
+
+		@Override
+		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context, Object map) {
+			return super.deserialize(watching(parser, context), context, map);
+		}
+
+		private JsonParser watching(JsonParser parser, DeserializationContext context) {
+			TokenStreamContext entries = parser.streamReadContext();
+			return new JsonParserDelegate(parser) {
+
+				@Override
+				public JsonToken nextToken() {
+					if (hasToken(JsonToken.PROPERTY_NAME) && streamReadContext() == entries) {
+						check(currentName(), context);
+					}
+					return super.nextToken();
+				}
+
+			};
+		}
+
+		private void check(String key, DeserializationContext context) {
+			if (this.keys != null) {
+				Object constant = this.keys.deserializeKey(key, context);
+				if (isSubstitute(constant)) {
+					report(key, constant, context);
+				}
 			}
-			return constant;
 		}
 
 	}
