@@ -7,10 +7,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.util.ObjectUtils;
 
 import io.rpcnet.RpcException;
@@ -34,6 +37,8 @@ import io.rpcnet.internal.wire.ArgumentForm;
  */
 public final class ArgumentsCodec {
 
+	private static final Logger logger = LoggerFactory.getLogger(ArgumentsCodec.class);
+
 	/** More than an empty list, or a list of one null, takes in CBOR and JSON. */
 	private static final int SHORT_LIST_BYTES = 8;
 
@@ -44,6 +49,10 @@ public final class ArgumentsCodec {
 			"org.springframework.data.domain.PageRequest", Map.of(), "org.springframework.data.domain.Sort", List.of());
 
 	private final Map<Integer, Object> defaults = new HashMap<>();
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	private final String route;
 
 	private final List<Parameter> values;
 
@@ -60,12 +69,16 @@ public final class ArgumentsCodec {
 
 	private final boolean firstIsList;
 
+	private final boolean firstIsRaw;
+
 	ArgumentsCodec(ContractMethod method, PayloadCodec format) {
 		List<Type> types = method.values().stream().map(Parameter::type).toList();
 		Class<?> first = types.isEmpty() ? void.class : raw(types.get(0));
 		boolean array = types.size() > 1 || (method.stream() != null && !types.isEmpty());
+		this.route = method.route();
 		this.values = method.values();
-		this.form = array ? ArgumentForm.ARRAY : ArgumentForm.of(types.size(), PayloadCodecs.isRaw(first));
+		this.firstIsRaw = PayloadCodecs.isRaw(first);
+		this.form = array ? ArgumentForm.ARRAY : ArgumentForm.of(types.size(), this.firstIsRaw);
 		this.declared = types.isEmpty() ? null : codec(types, array, format);
 		this.other = new Lazy<>(() -> optionalCodec(types, !array, format));
 		this.json = format.mimeType().equals(PayloadCodecs.JSON);
@@ -161,6 +174,7 @@ public final class ArgumentsCodec {
 		if (this.declared == null) {
 			return;
 		}
+		checkRawBytes(sent);
 		boolean array = this.form == ArgumentForm.ARRAY;
 		ValueCodec alternative = hasOtherForm(data, sent) ? this.other.get().orElse(null) : null;
 		int count = 0;
@@ -176,12 +190,25 @@ public final class ArgumentsCodec {
 		}
 	}
 
+	// No error, because a side that declares bytes may encode or decode them itself
+	private void checkRawBytes(ArgumentForm sent) {
+		if (sent == (this.firstIsRaw ? ArgumentForm.VALUE : ArgumentForm.BYTES)
+				&& this.warned.compareAndSet(false, true)) {
+			logger.warn(
+					"A caller of '{}' {}. Declare the same type on both sides, unless the side with the bytes converts them itself",
+					this.route,
+					this.firstIsRaw
+							? "sends an encoded value where this side declares raw bytes, so the handler gets the bytes of the encoding"
+							: "sends raw bytes where this side declares another type, so the call fails or they are read as an encoded value");
+		}
+	}
+
 	private boolean hasOtherForm(ByteBuf data, ArgumentForm sent) {
 		return switch (sent) {
 			case ARRAY -> this.form != ArgumentForm.ARRAY;
 			case VALUE -> this.form == ArgumentForm.ARRAY;
 			// Otherwise, the caller has encoded the array itself
-			case BYTES -> this.form == ArgumentForm.ARRAY && PayloadCodecs.isRaw(this.values.get(0).type());
+			case BYTES -> this.form == ArgumentForm.ARRAY && this.firstIsRaw;
 			case UNKNOWN -> this.firstIsList && mayBeList(data) && isList(data);
 			case NONE, DESCRIBED -> false;
 		};

@@ -10,10 +10,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Pageable;
 import org.springframework.data.domain.Sort;
@@ -29,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link ArgumentsCodec}.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class ArgumentsCodecTests {
 
 	private static final List<PayloadCodec> formats = PayloadCodecs.with(List.of());
@@ -90,6 +94,34 @@ class ArgumentsCodecTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			Raw        | VALUE | sends an encoded value
+			RawAndMore | VALUE | sends an encoded value
+			Old        | BYTES | sends raw bytes
+			New        | BYTES | sends raw bytes
+			""")
+	void rawBytesOnOneSideAreReportedOnce(String contract, ArgumentForm sent, String warning, CapturedOutput output)
+			throws Exception {
+		readTwice(contract, sent);
+		assertThat(output).containsOnlyOnce(".find' " + warning);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Raw, BYTES", "Raw, UNKNOWN", "Raw, DESCRIBED", "RawAndMore, BYTES", "Old, VALUE" })
+	void formThatMatchesTheTypeIsNotReported(String contract, ArgumentForm sent, CapturedOutput output)
+			throws Exception {
+		readTwice(contract, sent);
+		assertThat(output).doesNotContain("A caller of");
+	}
+
+	private void readTwice(String contract, ArgumentForm sent) throws ClassNotFoundException {
+		MethodCodec codec = codec(Class.forName(getClass().getName() + "$" + contract), PayloadCodecs.CBOR);
+		for (int i = 0; i < 2; i++) {
+			codec.arguments().decode(Format.CBOR.parse("[null]"), sent, new Object[2]);
+		}
+	}
+
 	private static Object[] read(String format, List<?> payload, ArgumentForm form) {
 		return read(New.class, format, payload, form);
 	}
@@ -114,6 +146,18 @@ class ArgumentsCodecTests {
 	interface New {
 
 		void find(@Nullable List<String> words, int limit);
+
+	}
+
+	interface Raw {
+
+		void find(byte[] image);
+
+	}
+
+	interface RawAndMore {
+
+		void find(byte[] image, int limit);
 
 	}
 

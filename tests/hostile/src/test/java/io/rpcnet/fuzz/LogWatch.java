@@ -12,6 +12,7 @@ import ch.qos.logback.core.AppenderBase;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.codec.ArgumentsCodec;
 import io.rpcnet.internal.codec.jackson.BinaryAsText;
 import io.rpcnet.internal.codec.jackson.UnknownConstants;
 
@@ -23,7 +24,8 @@ public final class LogWatch extends AppenderBase<ILoggingEvent> {
 
 	/** The loggers that limit their own warnings, however many inputs there are. */
 	private static final Set<String> RATE_LIMITED = Set.of(DroppedOneWayCalls.class.getName(),
-			"io.rpcnet.internal.codec.RenamedFields", UnknownConstants.class.getName(), BinaryAsText.class.getName());
+			"io.rpcnet.internal.codec.RenamedFields", UnknownConstants.class.getName(), BinaryAsText.class.getName(),
+			ArgumentsCodec.class.getName());
 
 	private final List<String> lines = new ArrayList<>();
 
