@@ -1,5 +1,9 @@
 package io.rpcnet.internal.codec.jackson;
 
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -9,6 +13,9 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.deser.std.StdScalarDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalDoubleDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalIntDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalLongDeserializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
@@ -30,6 +37,10 @@ public final class PayloadModule extends SimpleModule {
 		setDeserializerModifier(new EnumSetModifier());
 		addSerializer(new UuidSerializer());
 		ExactTimes.addTo(this);
+		// Jackson applies modifiers to these only if a module provides them
+		addDeserializer(OptionalInt.class, new OptionalIntDeserializer());
+		addDeserializer(OptionalLong.class, new OptionalLongDeserializer());
+		addDeserializer(OptionalDouble.class, new OptionalDoubleDeserializer());
 	}
 
 	@Override
@@ -43,6 +54,7 @@ public final class PayloadModule extends SimpleModule {
 		LegacyTimeSerializers.addTo(context);
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());
+		context.addDeserializerModifier(new NumberRanges());
 		new FileTypes().addTo(context);
 		if (PageSizes.SPRING_DATA_PRESENT) {
 			new SpringDataTypes().addTo(context);

@@ -50,12 +50,10 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
 import tools.jackson.databind.exc.InvalidFormatException;
-import tools.jackson.databind.ext.jdk8.OptionalDoubleDeserializer;
-import tools.jackson.databind.ext.jdk8.OptionalIntDeserializer;
-import tools.jackson.databind.ext.jdk8.OptionalLongDeserializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.type.ReferenceType;
 import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.StdDateFormat;
 
@@ -71,6 +69,8 @@ public final class StrictValues extends ValueDeserializerModifier {
 
 	private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
 			BigInteger.class, AtomicInteger.class, AtomicLong.class);
+
+	private static final Set<Class<?>> OPTIONALS = Set.of(OptionalInt.class, OptionalLong.class, OptionalDouble.class);
 
 	private static final List<Class<?>> CHECKED = List.of(Number.class, Boolean.class, TemporalAccessor.class,
 			TemporalAmount.class, Date.class, Calendar.class, TimeZone.class, ZoneId.class, UUID.class, Locale.class,
@@ -97,11 +97,7 @@ public final class StrictValues extends ValueDeserializerModifier {
 
 	/** Return a mapper that reads strictly, and is otherwise like the given one. */
 	public static ObjectMapper mapper(ObjectMapper lenient) {
-		// Modifiers are not applied to Jackson's deserializers of these types
 		SimpleModule strict = new SimpleModule("RpcNet strict values").setDeserializerModifier(new StrictValues());
-		strict.addDeserializer(OptionalInt.class, checked(new OptionalIntDeserializer(), Integer.class))
-			.addDeserializer(OptionalLong.class, checked(new OptionalLongDeserializer(), Long.class))
-			.addDeserializer(OptionalDouble.class, checked(new OptionalDoubleDeserializer(), Double.class));
 		// Modifiers run in reverse order, and the others must
 		// see Jackson's own deserializers
 		return lenient.rebuild()
@@ -116,9 +112,16 @@ public final class StrictValues extends ValueDeserializerModifier {
 			.build();
 	}
 
-	@SuppressWarnings("unchecked")
-	private static <T> ValueDeserializer<T> checked(ValueDeserializer<T> standard, Class<?> type) {
-		return (ValueDeserializer<T>) new Checked(standard, type, JsonFormat.Value.empty());
+	private static ValueDeserializer<?> checked(ValueDeserializer<?> standard, Class<?> type) {
+		return new Checked(standard, type, JsonFormat.Value.empty());
+	}
+
+	@Override
+	public ValueDeserializer<?> modifyReferenceDeserializer(DeserializationConfig config, ReferenceType type,
+			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
+		return OPTIONALS.contains(type.getRawClass())
+				? checked(deserializer, ClassUtils.resolvePrimitiveIfNecessary(type.getContentType().getRawClass()))
+				: deserializer;
 	}
 
 	@Override
@@ -165,9 +168,6 @@ public final class StrictValues extends ValueDeserializerModifier {
 	private static boolean isMisread(String text, @Nullable Object value) {
 		if (value instanceof TimeZone zone) {
 			return zone.getID().equals("GMT") && !Set.of("GMT", "Z", "+00:00").contains(text);
-		}
-		if (value instanceof Byte number) {
-			return number < 0 && !text.startsWith("-");
 		}
 		if (value instanceof Float || value instanceof Double) {
 			return Double.isInfinite(((Number) value).doubleValue()) && !text.contains("I");
