@@ -73,6 +73,13 @@ public interface MethodMonitor {
 	}
 
 	/**
+	 * Record an unexpected exception of a handler whose call has timed out or was
+	 * cancelled before. Does nothing by default.
+	 */
+	default void failedLate(MonitoredCall call, Throwable thrown) {
+	}
+
+	/**
 	 * Record that this thread begins to run a blocking handler. Does nothing by default.
 	 */
 	default void handlerStarted(MonitoredCall call) {

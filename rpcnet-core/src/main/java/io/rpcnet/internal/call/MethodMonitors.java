@@ -61,6 +61,12 @@ record MethodMonitors(MethodMonitor first, MethodMonitor second) implements Meth
 	}
 
 	@Override
+	public void failedLate(MonitoredCall call, Throwable thrown) {
+		this.first.failedLate(call, thrown);
+		this.second.failedLate(call, thrown);
+	}
+
+	@Override
 	public void handlerStarted(MonitoredCall call) {
 		this.first.handlerStarted(call);
 		this.second.handlerStarted(call);

@@ -45,6 +45,8 @@ public final class RecentCalls implements CallMonitor {
 
 	private static final int MAX_EARLIER_FAILURES = 16;
 
+	private static final int MAX_LATE_FAILURES = 16;
+
 	private static final int EARLIER_SECONDS = 600;
 
 	/** The first calls to a node that has just started are always slow. */
@@ -77,6 +79,9 @@ public final class RecentCalls implements CallMonitor {
 	/** By side, so that calls to many nodes cannot displace the failures of handlers. */
 	private final Map<Side, RecentTable<FailureCounts.Key, FailureCounts>> failures = new EnumMap<>(Side.class);
 
+	/** Separate, because their calls are already counted as timeouts or cancellations. */
+	private final RecentTable<FailureCounts.Key, FailureCounts> lateFailures;
+
 	private final StackSamples stacks;
 
 	private final BusyHandlers busy;
@@ -104,6 +109,7 @@ public final class RecentCalls implements CallMonitor {
 		Frames frames = new Frames(serverPackage);
 		this.stacks = new StackSamples(frames);
 		this.busy = new BusyHandlers(frames);
+		this.lateFailures = new RecentTable<>(MAX_LATE_FAILURES, (key) -> new FailureCounts(key, frames));
 		for (Side side : Side.values()) {
 			this.failures.put(side,
 					new RecentTable<>(MAX_REPORTED_FAILURES, (key) -> retain(new FailureCounts(key, frames))));
@@ -200,6 +206,7 @@ public final class RecentCalls implements CallMonitor {
 				methods(now).flatMap((method) -> method.refused(now).stream()).toList(), overloaded(now),
 				cancelledTimeouts(now), latestMillis,
 				methods(now).flatMap((method) -> method.trend(now).stream()).toList(), earlierFailures(detailed, now),
+				this.lateFailures.values(now).map((counts) -> counts.report(detailed, now)).toList(),
 				(detailed && !quiet) ? this.busy.others().report(now) : List.of(),
 				methods(now).flatMap((method) -> method.unknownConstant(now).stream()).toList(), heap, truncated,
 				this.forwarded.hasOverflowed(now)
@@ -500,6 +507,20 @@ public final class RecentCalls implements CallMonitor {
 				Node node = call.node();
 				method.record(failure, (node != null) ? node.label() : "", route(call.handler()), call.isOneWay(),
 						call.requestId(), millis, now);
+			}
+		}
+
+		@Override
+		public void failedLate(MonitoredCall call, Throwable thrown) {
+			if (this.declared == null) {
+				return;
+			}
+			long nanos = RecentCalls.this.clock.getAsLong();
+			int now = second(nanos);
+			FailureCounts equal = RecentCalls.this.lateFailures.use(new FailureCounts.Key(this.declared.counts, "",
+					RpcStatus.INTERNAL, Reason.EXCEPTION, Details.name(thrown.getClass().getName()), "", call.isOneWay()), now);
+			if (equal != null) {
+				equal.add(call.requestId(), thrown, TimeUnit.NANOSECONDS.toMillis(nanos - call.started()), now);
 			}
 		}
 

@@ -34,6 +34,7 @@ import io.rpcnet.internal.call.CallFailure;
  * seconds
  * @param trends what is usual for each served method
  * @param earlier some failures of the minutes before the period, without their numbers
+ * @param late the exceptions that handlers have thrown after their calls had ended
  * @param threads the busy threads that run no handler, if calls are slow or fail
  * @param unknownConstants the enums of which unknown constants were received
  * @param heap the state of the heap
@@ -45,7 +46,7 @@ import io.rpcnet.internal.call.CallFailure;
 public record RecentReport(long millis, List<Calls> methods, List<Calls> callers, List<Calls> peers,
 		List<Failure> failures, List<Wait> waits, List<Wait> callbacks, List<Calls> nested, List<Busy> busy,
 		List<PileUp> pileUps, List<Refused> refused, List<String> overloaded, Map<String, Long> cancelledTimeouts,
-		Map<String, Long> latestMillis, List<Trend> trends, List<Failure> earlier, List<Threads> threads,
+		Map<String, Long> latestMillis, List<Trend> trends, List<Failure> earlier, List<Failure> late, List<Threads> threads,
 		List<UnknownConstant> unknownConstants, Heap heap, boolean truncated, boolean callersTruncated,
 		boolean detailed) {
 

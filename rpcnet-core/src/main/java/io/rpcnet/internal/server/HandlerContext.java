@@ -71,7 +71,7 @@ final class HandlerContext extends DerivedContext {
 			this.call.failIfFatal(failure);
 		}
 		else {
-			ServerFailures.logLate(this.call, failure);
+			ServerFailures.reportLate(this.call, failure, false);
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.rpcnet.internal.server;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,9 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	/** The property that limits how many tasks run at a time. */
 	static final String MAX_THREADS = "rpcnet.server.handlers.max-threads";
 
+	/** A handler that an interrupt has stopped unwinds within this time. */
+	private static final long UNWIND_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
 	private static final int QUEUED = 0;
 
 	private static final int RUNNING = 1;
@@ -39,8 +43,8 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 
 	private final MonoSink<Object> sink;
 
-	/** Frees the slots of a cancelled handler. Published by the change to CANCELLED. */
-	private @Nullable HandlerEnd end;
+	/** Published by the change to CANCELLED. */
+	private @Nullable Cancellation cancellation;
 
 	/**
 	 * The calls of the handler that have not ended, or -1 before its first. Changed only
@@ -90,7 +94,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 		}
 		// Take the slots first, because the handler may return at any time
 		HandlerEnd held = this.call.holdSlots();
-		this.end = held;
+		this.cancellation = new Cancellation(held, System.nanoTime());
 		if (!compareAndSet(RUNNING, CANCELLED)) {
 			held.release(null);
 		}
@@ -204,21 +208,32 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	}
 
 	private void endCancelled(@Nullable Object result, @Nullable Throwable failure) {
+		Cancellation cancelled = ServerCall.opened(this.cancellation);
 		try {
 			this.call.discard(result);
 			if (failure != null) {
-				ServerFailures.logLate(this.call, failure);
+				ServerFailures.reportLate(this.call, failure, this.call.serviceMethod().isInterruptedOnCancel()
+						&& System.nanoTime() - cancelled.nanos() < UNWIND_NANOS);
 			}
 			else if (result instanceof CompletionStage<?> future) {
 				future.exceptionally((ex) -> {
-					ServerFailures.logLate(this.call, ex);
+					ServerFailures.reportLate(this.call, ex, false);
 					return null;
 				});
 			}
 		}
 		finally {
-			ServerCall.opened(this.end).release(failure);
+			cancelled.end().release(failure);
 		}
+	}
+
+	/**
+	 * The cancellation of a running handler. Separate, so that other tasks stay small.
+	 *
+	 * @param end frees the slots of the handler
+	 * @param nanos the time of the cancellation
+	 */
+	private record Cancellation(HandlerEnd end, long nanos) {
 	}
 
 }

@@ -1,6 +1,8 @@
 package io.rpcnet.internal.server;
 
 import java.io.InterruptedIOException;
+import java.net.SocketTimeoutException;
+import java.nio.channels.ClosedByInterruptException;
 import java.util.concurrent.CancellationException;
 
 import org.jspecify.annotations.Nullable;
@@ -51,6 +53,18 @@ enum LateFailure {
 		return cause instanceof InterruptedException || cause instanceof CancellationException
 				|| cause.getClass() == InterruptedIOException.class || (cause instanceof RpcException known
 						&& (known.status() == RpcStatus.CANCELLED || known.status() == RpcStatus.DEADLINE_EXCEEDED));
+	}
+
+	/**
+	 * Return whether an interrupt has caused a failure that has no
+	 * {@link InterruptedException} as its cause. Sockets on virtual threads and some
+	 * drivers throw such exceptions.
+	 * @param justInterrupted whether the handler was interrupted shortly before
+	 */
+	static boolean isOfInterrupt(Throwable thrown, boolean justInterrupted) {
+		// A read on a platform thread ignores the interrupt, and may time out just then
+		return Causes.include(thrown, ClosedByInterruptException.class)
+				|| (justInterrupted && !Causes.include(thrown, SocketTimeoutException.class));
 	}
 
 	private static boolean isExpected(Throwable thrown) {

@@ -15,6 +15,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
@@ -167,10 +168,12 @@ final class ServerFailures {
 
 	/**
 	 * Log a failure of a handler whose call has already ended. It is a warning if the
-	 * call was cancelled, unless the failure is harmless. Never throws.
+	 * call was cancelled, unless the failure is harmless. The diagnosis also receives it,
+	 * unless an interrupt has caused it. Never throws.
+	 * @param justInterrupted whether the handler was interrupted shortly before
 	 */
 	@SuppressWarnings("try")
-	static void logLate(ServerCall call, Throwable failure) {
+	static void reportLate(ServerCall call, Throwable failure, boolean justInterrupted) {
 		try (RpcContext.Scope scope = CallScope.enterQuietly(call)) {
 			Throwable thrown = UserCodeErrors.described(Exceptions.unwrap(failure));
 			boolean unexpected = call.isAbandoned() && LateFailure.of(thrown, call.knownMethod()).needsWarning();
@@ -178,6 +181,9 @@ final class ServerFailures {
 				.setCause(Printable.thrown(thrown))
 				.log("The handler of '{}' failed after its call had ended, request id {}", Printable.text(call.route()),
 						call.requestId());
+			if (unexpected && !LateFailure.isOfInterrupt(thrown, justInterrupted)) {
+				call.monitor().failedLate(call, WrappedFailures.unwrap(thrown));
+			}
 		}
 		catch (Throwable ex) {
 			// A failure to log must not end a thread of the scheduler

@@ -132,6 +132,16 @@ class RecentCallsTests {
 	}
 
 	@Test
+	void exceptionAfterTheEndOfACallIsEvidenceButNoSecondFailure() {
+		monitor(Side.SERVER, "Stock").failedLate(new Call("", this.nanos), new IOException("Read timed out"));
+		assertThat(this.calls.report(true).late()).singleElement().asString().contains("Stock.count", "Read timed out");
+		assertThat(this.calls.report(false).toString()).contains("java.io.IOException").doesNotContain("Read timed");
+		assertThat(this.calls.report(true).failures()).isEmpty();
+		pass(31);
+		assertThat(this.calls.report(true).late()).isEmpty();
+	}
+
+	@Test
 	void causeOfCollectionsIsFound() {
 		CollectionCauses causes = new CollectionCauses();
 		causes.watch();
@@ -336,7 +346,7 @@ class RecentCallsTests {
 		flood(1_000_000, monitor(Side.SERVER, CallMonitor.UNKNOWN), monitor(Side.FORWARD, "Stock"),
 				monitor(Side.SERVER, "Stock"), monitor(Side.CLIENT, "Stock"));
 		for (int i = 0; i < 256; i++) {
-			monitor(Side.SERVER, "Stock" + i % 16);
+			monitor(Side.SERVER, "Stock" + i % 16).failedLate(new Call(WIDE, this.nanos), new IOException(i + WIDE));
 			monitor(Side.CLIENT, "Prices" + i / 16).ended(new Call(String.valueOf(i % 16), this.nanos), null, 0);
 		}
 		assertThat(this.calls.report(false).nested()).hasSize(128);

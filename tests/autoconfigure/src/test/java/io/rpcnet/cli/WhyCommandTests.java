@@ -1,7 +1,9 @@
 package io.rpcnet.cli;
 
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
+import java.sql.SQLException;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.HashMap;
@@ -97,7 +99,7 @@ class WhyCommandTests {
 	static void start() {
 		start("stock", StockNode.class, "--rpcnet.server.handlers.max-threads=4");
 		String seed = NodesExtension.seed(started.get("stock"));
-		start("orders", OrdersNode.class, seed, "--" + IDENTITY.formatted("guest", "rpcnet:read"));
+		start("orders", OrdersNode.class, seed, "--rpcnet.server.handlers.contracts[why.Orders].methods.query.interrupt-on-cancel=false", "--" + IDENTITY.formatted("guest", "rpcnet:read"));
 		start("director", Empty.class, seed, "--rpcnet.server.enabled=true");
 		start("shop", ShopNode.class, seed, "--rpcnet.node.role=client");
 		orders = started.get("shop").getBean(Orders.class);
@@ -157,6 +159,22 @@ class WhyCommandTests {
 	void slowHandlerShowsWhereItWaits() {
 		assertExplained(orders::hang, "why.Stock.hang times out on stock",
 				"Waiting in WhyCommandTests.StockService.hang(", "shop gives up after");
+	}
+
+	@Test
+	void exceptionAfterTheDeadlineIsShownUnlessTheInterruptHasCausedIt() {
+		assertExplained(() -> Stream.of(true, false).forEach((interruptible) -> catchThrowable(() -> orders.read(interruptible))),
+				"why.Orders.read times out on orders", "after the calls had ended: SocketTimeoutException: Read timed out");
+		assertThat(run("reader", "orders", "why").out()).contains("had ended: java.net.SocketTimeoutException")
+			.doesNotContain("Read timed out", "InterruptedException");
+	}
+
+	@Test
+	void failureOfAFutureAfterTheDeadlineIsShown() {
+		assertExplained(() -> {
+			catchThrowable(orders::query);
+			started.get("orders").getBean(OrderService.class).query.completeExceptionally(new SQLException("No connection"));
+		}, "why.Orders.query times out on orders", "after the calls had ended: SQLException: No connection");
 	}
 
 	@Test
@@ -405,6 +423,12 @@ class WhyCommandTests {
 		@RpcMethod(timeout = "700ms")
 		void hang();
 
+		@RpcMethod(timeout = "300ms")
+		void read(boolean interruptible);
+
+		@RpcMethod(timeout = "300ms")
+		void query();
+
 		void missing();
 
 		@RpcMethod(oneway = true)
@@ -493,6 +517,8 @@ class WhyCommandTests {
 		private final ExecutorService exports = Executors
 			.newSingleThreadExecutor(RpcThreads.SHARED.numbered("export-"));
 
+		private volatile CompletableFuture<Void> query = new CompletableFuture<>();
+
 		@RpcClient
 		Stock stock;
 
@@ -502,6 +528,21 @@ class WhyCommandTests {
 
 		public void hang() {
 			this.stock.hang();
+		}
+
+		public void read(boolean interruptible) throws InterruptedException, SocketTimeoutException {
+			while (!Thread.currentThread().isInterrupted()) {
+				LockSupport.park();
+			}
+			if (interruptible) {
+				throw new InterruptedException();
+			}
+			throw new SocketTimeoutException("Read timed out");
+		}
+
+		public CompletableFuture<Void> query() {
+			this.query = new CompletableFuture<>();
+			return this.query;
 		}
 
 		public void export() {

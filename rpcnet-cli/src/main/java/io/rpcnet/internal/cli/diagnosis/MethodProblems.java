@@ -161,6 +161,7 @@ final class MethodProblems {
 				Kind.STUCK, route, same,
 				"%s on %s has %s".formatted(route, Lists.names(same, Seen::label), Occupants.describeOverdue(running)));
 		problem.details.addAll(Waits.ofRunning(running));
+		problem.details.addAll(Waits.ofLateFailures(same.stream().map(Seen::by), List.of(route)));
 		problem.details.addAll(surroundings(route, same));
 	}
 

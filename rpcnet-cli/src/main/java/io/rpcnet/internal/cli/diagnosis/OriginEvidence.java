@@ -48,6 +48,7 @@ record OriginEvidence(FailureGraph graph, CallerRates rates, List<Failure> origi
 			.distinct()
 			.toList();
 		lines.addAll(Waits.ofRunning(Stream.concat(occupants.overdue().stream(), unlimited.stream()).toList()));
+		lines.addAll(Waits.ofLateFailures(nodes(), occupants.overdue().stream().map(Busy::route).toList()));
 		occupants.mainRoute().map(this::surroundings).ifPresent(lines::addAll);
 		Waits.ofOwnCalls(nodes()).ifPresent(lines::add);
 		lines.add("As a result, calls fail at a limit: " + Lists.names(rejected, occupants::nameLimit));
@@ -90,6 +91,7 @@ record OriginEvidence(FailureGraph graph, CallerRates rates, List<Failure> origi
 				lines.add(((routes().size() > 1) ? "They have " : "It has ") + Occupants.describeOverdue(running()));
 			}
 			lines.addAll(places(running(), routes()::contains));
+			lines.addAll(Waits.ofLateFailures(nodes(), routes()));
 			lines.addAll(surroundings(first.route));
 		}
 		if (first.mayLackResource() && first.isOfFailingMethod()) {
@@ -188,6 +190,7 @@ record OriginEvidence(FailureGraph graph, CallerRates rates, List<Failure> origi
 		}
 		occupants.mainRoute().ifPresent((route) -> lines.addAll(NestedCalls.describeLoops(first.node, route)));
 		lines.addAll(places(occupants.handlers(), first::sharesLimitWith));
+		lines.addAll(Waits.ofLateFailures(nodes(), occupants.mainRoute().stream().toList()));
 		occupants.mainRoute().map(this::surroundings).ifPresent(lines::addAll);
 		return lines;
 	}

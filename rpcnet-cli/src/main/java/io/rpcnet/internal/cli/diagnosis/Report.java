@@ -46,6 +46,9 @@ final class Report {
 	/** Failures before the window, which are only evidence for those in it. */
 	final List<Failure> earlier;
 
+	/** The exceptions of handlers whose calls had ended, which are only evidence. */
+	final List<Failure> late;
+
 	private final String role;
 
 	private final boolean up;
@@ -67,6 +70,7 @@ final class Report {
 		this.state = NodeState.read(entry.at("view"));
 		this.recent = Recent.read(recent);
 		this.earlier = Lists.read(recent, "earlier", (row) -> new Failure(this, row));
+		this.late = Lists.read(recent, "late", (row) -> new Failure(this, row));
 		this.failures = withoutRareCancellations(Lists.read(recent, "failures", (row) -> new Failure(this, row)));
 	}
 

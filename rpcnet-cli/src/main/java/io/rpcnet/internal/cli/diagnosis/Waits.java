@@ -18,6 +18,8 @@ final class Waits {
 
 	private static final int MAX_PLACES = 2;
 
+	private static final int MAX_EXCEPTIONS = 2;
+
 	/** A rare place counts here: its handlers may hold what the others wait for. */
 	private static final int MAX_RUNNING_PLACES = 3;
 
@@ -76,6 +78,26 @@ final class Waits {
 		List<Recent.PileUp> calls = nodes.flatMap((node) -> node.recent.pileUps(Side.CLIENT).stream()).toList();
 		return calls.isEmpty() ? Optional.empty() : Optional
 			.of("The node's own calls of %s do not end either".formatted(Lists.names(calls, Recent.PileUp::route)));
+	}
+
+	/**
+	 * Describe the most frequent exceptions that handlers have thrown after their calls
+	 * had ended. They often tell what the handlers have waited for.
+	 */
+	static List<String> ofLateFailures(Stream<Report> nodes, Collection<String> routes) {
+		List<Failure> late = nodes.flatMap((node) -> node.late.stream())
+			.filter((failure) -> routes.contains(failure.route))
+			.sorted(Comparator.comparingLong((failure) -> failure.age))
+			.toList();
+		return Lists.group(late, (failure) -> failure.subject)
+			.values()
+			.stream()
+			.sorted(Comparator.comparingLong((same) -> -Failure.count(same)))
+			.limit(MAX_EXCEPTIONS)
+			.map((same) -> "%s threw %s after the calls had ended: %s".formatted(
+					Lists.names(same, (failure) -> failure.route), Lists.count(Failure.count(same), "exception"),
+					same.stream().map((failure) -> failure.detail).filter((detail) -> !detail.isEmpty()).findFirst().orElse(same.get(0).subject)))
+			.toList();
 	}
 
 	/**

@@ -279,6 +279,28 @@ class DiagnosisTests {
 				+ List.of(busy.formatted("a.m", place, blocked), busy.formatted("a.n", otherPlace, blocked))));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "a.m, Read timed out, Read timed out", "a.m, '', java.io.IOException", "a.other, Read timed out," })
+	void exceptionAfterTheDeadlineIsShownWithTheTimeoutsOfItsMethod(String route, String detail, String shown) {
+		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000)), thrownLate(route, detail))).lines().stream().skip(1))
+			.containsExactlyElementsOf(Stream.ofNullable(shown).map("  a.m threw 10 exceptions after the calls had ended: "::concat).toList());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "20, true", "1, true", "20, false" })
+	void exceptionAfterTheDeadlineIsShownWithOverdueHandlers(int overdue, boolean full) {
+		String fields = STUCK.replace("'overdue': 20", "'overdue': " + overdue) + ", " + thrownLate("a.m", "Read timed out");
+		assertThat(of(with(full ? node("a", queued("a")) : node("a"), fields)).json().items("problems")).singleElement()
+			.asString()
+			.contains("Read timed out");
+	}
+
+	private static String thrownLate(String route, String detail) {
+		return "'late': " + List.of(served("a", "EXCEPTION", "INTERNAL", 5000).with("route", route)
+			.with("subject", "java.io.IOException")
+			.with("detail", detail));
+	}
+
 	@Test
 	void senderOfRejectedCredentialsIsNamed() {
 		assertThat(of(node("a", made("a", "b", "REMOTE", "UNAUTHENTICATED", 1)),
