@@ -71,10 +71,21 @@ record Occupants(List<Busy> handlers) {
 	/** Return a line for each method that is stuck, or else for the main one. */
 	List<String> describe() {
 		return (areStuck() ? byMethod(overdue()) : byMethod(this.handlers).limit(1))
-			.map((same) -> "%s occupies %s of %s, for up to %s".formatted(same.get(0).route(),
-					Lists.sum(same, Busy::count),
-					Lists.count(Lists.sum(this.handlers, Busy::count), "busy handler thread"), age(same)))
+			.flatMap((same) -> Lists.group(same, Busy::virtual).values().stream())
+			.map(this::describe)
 			.toList();
+	}
+
+	// Virtual threads have no pool of which a method could occupy a share
+	private String describe(List<Busy> same) {
+		String route = same.get(0).route();
+		long count = Lists.sum(same, Busy::count);
+		if (same.get(0).virtual()) {
+			return "%s runs on %s, for up to %s".formatted(route, Lists.count(count, "virtual thread"), age(same));
+		}
+		long pooled = Lists.sum(this.handlers, (busy) -> busy.virtual() ? 0 : busy.count());
+		return "%s occupies %s of %s, for up to %s".formatted(route, count, Lists.count(pooled, "busy handler thread"),
+				age(same));
 	}
 
 	private static Stream<List<Busy>> byMethod(List<Busy> handlers) {

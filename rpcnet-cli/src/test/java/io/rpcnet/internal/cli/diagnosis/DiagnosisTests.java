@@ -491,6 +491,15 @@ class DiagnosisTests {
 			.toString()).contains("carrier threads").doesNotContain(THREADS);
 	}
 
+	@Test
+	void virtualThreadsAreNotCountedAsAPool() {
+		Json virtual = with(node("v", queued("a")), STUCK.replace("'count'", "'virtual': true, 'count'"));
+		String line = "  a.m runs on 20 virtual threads, for up to 61 s";
+		assertThat(of(virtual).lines()).contains(line).noneMatch((other) -> other.contains("handler thread"));
+		assertThat(of(with(node("a", queued("a")), STUCK), virtual.with("node", virtual.at("node").with("application", "a"))).lines())
+			.contains(line, "  a.m occupies 20 of 20 busy handler threads, for up to 61 s");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "600, false", "100, true" })
 	void networkIsNotBlamedIfTheCalledNodeFailsAsOften(int requests, boolean blamed) {
