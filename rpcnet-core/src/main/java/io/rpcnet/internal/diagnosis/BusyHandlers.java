@@ -145,7 +145,12 @@ final class BusyHandlers {
 	private void inspect(List<List<Handler>> methods) {
 		this.places.clear();
 		Map<Long, RecentReport.LockOwner> owners = new HashMap<>();
-		methods.stream().flatMap(BusyHandlers::sample).limit(MAX_STACKS).forEach((handler) -> {
+		List<List<Handler>> samples = methods.stream().map(BusyHandlers::sample).toList();
+		// In turns, because the holder of a pool may have fewer handlers than its victims
+		Stream<Handler> inTurns = IntStream.range(0, MAX_STACKS_PER_METHOD)
+			.boxed()
+			.flatMap((turn) -> samples.stream().flatMap((same) -> same.stream().skip(turn).limit(1)));
+		inTurns.limit(MAX_STACKS).forEach((handler) -> {
 			StackTraceElement[] stack = handler.thread().getStackTrace();
 			others().relateTo(stack);
 			RecentReport.Place place = new RecentReport.Place(this.frames.ofWait(stack),
@@ -159,10 +164,10 @@ final class BusyHandlers {
 	}
 
 	// The oldest handlers often hold what the others wait for, so all ages are needed
-	private static Stream<Handler> sample(List<Handler> oldestFirst) {
+	private static List<Handler> sample(List<Handler> oldestFirst) {
 		List<Handler> slow = oldestFirst.stream().filter((handler) -> handler.millis() >= INSPECTED_MILLIS).toList();
 		int count = Math.min(slow.size(), MAX_STACKS_PER_METHOD);
-		return IntStream.range(0, count).mapToObj((index) -> slow.get(index * slow.size() / count));
+		return IntStream.range(0, count).mapToObj((index) -> slow.get(index * slow.size() / count)).toList();
 	}
 
 	// The JVM has no such information about virtual threads

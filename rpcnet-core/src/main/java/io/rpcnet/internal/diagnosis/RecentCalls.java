@@ -517,8 +517,9 @@ public final class RecentCalls implements CallMonitor {
 			}
 			long nanos = RecentCalls.this.clock.getAsLong();
 			int now = second(nanos);
-			FailureCounts equal = RecentCalls.this.lateFailures.use(new FailureCounts.Key(this.declared.counts, "",
-					RpcStatus.INTERNAL, Reason.EXCEPTION, Details.name(thrown.getClass().getName()), "", call.isOneWay()), now);
+			FailureCounts equal = RecentCalls.this.lateFailures
+				.use(new FailureCounts.Key(this.declared.counts, "", RpcStatus.INTERNAL, Reason.EXCEPTION,
+						Details.name(thrown.getClass().getName()), "", call.isOneWay()), now);
 			if (equal != null) {
 				equal.add(call.requestId(), thrown, TimeUnit.NANOSECONDS.toMillis(nanos - call.started()), now);
 			}

@@ -46,9 +46,9 @@ import io.rpcnet.internal.call.CallFailure;
 public record RecentReport(long millis, List<Calls> methods, List<Calls> callers, List<Calls> peers,
 		List<Failure> failures, List<Wait> waits, List<Wait> callbacks, List<Calls> nested, List<Busy> busy,
 		List<PileUp> pileUps, List<Refused> refused, List<String> overloaded, Map<String, Long> cancelledTimeouts,
-		Map<String, Long> latestMillis, List<Trend> trends, List<Failure> earlier, List<Failure> late, List<Threads> threads,
-		List<UnknownConstant> unknownConstants, Heap heap, boolean truncated, boolean callersTruncated,
-		boolean detailed) {
+		Map<String, Long> latestMillis, List<Trend> trends, List<Failure> earlier, List<Failure> late,
+		List<Threads> threads, List<UnknownConstant> unknownConstants, Heap heap, boolean truncated,
+		boolean callersTruncated, boolean detailed) {
 
 	/** The name of the components that need the {@code rpcnet:messages} permission. */
 	public static final String DETAIL = "detail";

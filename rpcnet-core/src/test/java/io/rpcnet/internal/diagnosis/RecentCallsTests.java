@@ -232,6 +232,7 @@ class RecentCallsTests {
 				.flatMap(RecentReport.Busy::places)
 				.hasSize(16)
 				.anyMatch(RecentReport.Place::blocked);
+			assertThat(busy).as("each method has its turn").allMatch((method) -> method.places().size() == 1);
 			assertThat(this.calls.report(true).busy().get(0).places()).isSameAs(busy.get(0).places());
 			assertThat(this.calls.report(false).busy()).flatMap(RecentReport.Busy::places).isEmpty();
 		});

@@ -99,7 +99,9 @@ class WhyCommandTests {
 	static void start() {
 		start("stock", StockNode.class, "--rpcnet.server.handlers.max-threads=4");
 		String seed = NodesExtension.seed(started.get("stock"));
-		start("orders", OrdersNode.class, seed, "--rpcnet.server.handlers.contracts[why.Orders].methods.query.interrupt-on-cancel=false", "--" + IDENTITY.formatted("guest", "rpcnet:read"));
+		start("orders", OrdersNode.class, seed,
+				"--rpcnet.server.handlers.contracts[why.Orders].methods.query.interrupt-on-cancel=false",
+				"--" + IDENTITY.formatted("guest", "rpcnet:read"));
 		start("director", Empty.class, seed, "--rpcnet.server.enabled=true");
 		start("shop", ShopNode.class, seed, "--rpcnet.node.role=client");
 		orders = started.get("shop").getBean(Orders.class);
@@ -163,8 +165,11 @@ class WhyCommandTests {
 
 	@Test
 	void exceptionAfterTheDeadlineIsShownUnlessTheInterruptHasCausedIt() {
-		assertExplained(() -> Stream.of(true, false).forEach((interruptible) -> catchThrowable(() -> orders.read(interruptible))),
-				"why.Orders.read times out on orders", "after the calls had ended: SocketTimeoutException: Read timed out");
+		assertExplained(
+				() -> Stream.of(true, false)
+					.forEach((interruptible) -> catchThrowable(() -> orders.read(interruptible))),
+				"why.Orders.read times out on orders",
+				"after the calls had ended: SocketTimeoutException: Read timed out");
 		assertThat(run("reader", "orders", "why").out()).contains("had ended: java.net.SocketTimeoutException")
 			.doesNotContain("Read timed out", "InterruptedException");
 	}
@@ -173,7 +178,8 @@ class WhyCommandTests {
 	void failureOfAFutureAfterTheDeadlineIsShown() {
 		assertExplained(() -> {
 			catchThrowable(orders::query);
-			started.get("orders").getBean(OrderService.class).query.completeExceptionally(new SQLException("No connection"));
+			started.get("orders").getBean(OrderService.class).query
+				.completeExceptionally(new SQLException("No connection"));
 		}, "why.Orders.query times out on orders", "after the calls had ended: SQLException: No connection");
 	}
 

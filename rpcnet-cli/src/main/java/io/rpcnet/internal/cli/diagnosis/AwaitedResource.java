@@ -13,8 +13,10 @@ import io.rpcnet.internal.cli.diagnosis.Recent.Place;
  *
  * @param applications the applications in which the method fails
  * @param frame the line of code in which the handlers are blocked
+ * @param held whether other handlers of the method are at work, and so may hold the pool.
+ * Such methods are a separate problem from their victims
  */
-record AwaitedResource(Set<String> applications, String frame) {
+record AwaitedResource(Set<String> applications, String frame, boolean held) {
 
 	/** The remaining handlers may be those that hold the resource. */
 	private static final double MIN_WAITING_SHARE = 0.5;
@@ -27,7 +29,7 @@ record AwaitedResource(Set<String> applications, String frame) {
 		List<Failure> alike = Failure.of(reports)
 			.filter((other) -> other.side == origin.side && other.route.equals(origin.route))
 			.filter((other) -> other.reason == origin.reason && other.subject.equals(origin.subject))
-			.filter((other) -> other.is(Reason.TIMEOUT) || other.mayLackResource())
+			.filter(Failure::isDelay)
 			.toList();
 		List<Place> places = alike.stream()
 			.flatMap((failure) -> failure.node.recent.busyOf(failure.route).filter(failure::coincidesWith))
@@ -39,7 +41,8 @@ record AwaitedResource(Set<String> applications, String frame) {
 			.stream()
 			.filter((same) -> same.size() >= MIN_WAITING_SHARE * places.size())
 			.findFirst()
-			.map((same) -> new AwaitedResource(applications, same.get(0).awaited()));
+			.map((same) -> new AwaitedResource(applications, same.get(0).awaited(),
+					same.get(0).waitsForPool() && !places.stream().allMatch(Place::waitsForPool)));
 	}
 
 	// A frame without a line, such as CompletableFuture.join, may wait for anything

@@ -35,9 +35,10 @@ public final class Diagnosis {
 			.concat(new CallProblems(this.reports, ofNodes, this.callers).find().stream(), ofNodes.stream())
 			.distinct()
 			.toList();
-		this.problems = Stream.concat(found.stream(), new MethodProblems(this.reports, found).find().stream())
-			.sorted(Problem.WORST_FIRST)
-			.toList();
+		this.problems = SharedPools
+			.holdersFirst(Stream.concat(found.stream(), new MethodProblems(this.reports, found).find().stream())
+				.sorted(Problem.WORST_FIRST)
+				.toList());
 	}
 
 	public CallerRates callers() {

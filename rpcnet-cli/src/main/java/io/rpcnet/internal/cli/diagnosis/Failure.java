@@ -144,6 +144,11 @@ final class Failure {
 				&& (this.millis >= IMMEDIATE_MILLIS || EXHAUSTED.matcher(this.subject).find());
 	}
 
+	/** Return whether a handler has timed out, or has failed after a wait. */
+	boolean isDelay() {
+		return (is(Reason.TIMEOUT) && !isOutgoing()) || mayLackResource();
+	}
+
 	/** Return whether the method has hardly been called since these failures. */
 	boolean hasStoppedCalls() {
 		return this.age >= QUIET_SECONDS && this.later < MISSING_IF_ENDED;

@@ -27,7 +27,11 @@ final class Lists {
 
 	/** List the first few distinct names, and count the others. */
 	static <T> String names(Collection<T> values, Function<T, String> name) {
-		List<String> all = values.stream().map(name).distinct().sorted().toList();
+		return inOrder(values.stream().map(name).distinct().sorted().toList());
+	}
+
+	/** List the first few names as they are, and count the others. */
+	static String inOrder(List<String> all) {
 		return (all.size() <= MAX_NAMES + 1) ? String.join(", ", all)
 				: String.join(", ", all.subList(0, MAX_NAMES)) + " and " + (all.size() - MAX_NAMES) + " others";
 	}

@@ -92,6 +92,10 @@ final class MethodProblems {
 		return problem;
 	}
 
+	private static void markDelayed(Problem problem, String route, List<? extends Seen<?>> nodes) {
+		nodes.forEach((seen) -> problem.delayed.add(new Seen<>(seen.by(), route)));
+	}
+
 	private boolean isReported(Report node, String route) {
 		return Stream.concat(this.known.stream(), this.found.stream())
 			.anyMatch((problem) -> problem.level != Level.NOTE && !problem.paused && problem.nodes.contains(node.label)
@@ -119,6 +123,7 @@ final class MethodProblems {
 				"Calls of %s pile up on %s: %s are in flight, and none has ended for %s".formatted(route,
 						Lists.names(same, Seen::label), Lists.sum(same, (seen) -> seen.entry().count()),
 						Times.describe(stalled)));
+		markDelayed(problem, route, same);
 		List<String> details = problem.details;
 		List<Busy> running = same.stream().flatMap((seen) -> seen.by().recent.busyOf(route)).toList();
 		details.addAll(Waits.ofRunning(running));
@@ -160,6 +165,7 @@ final class MethodProblems {
 		Problem problem = add((Lists.sum(running, Busy::overdue) >= MANY_OVERDUE) ? Level.WARNING : Level.NOTE,
 				Kind.STUCK, route, same,
 				"%s on %s has %s".formatted(route, Lists.names(same, Seen::label), Occupants.describeOverdue(running)));
+		markDelayed(problem, route, same);
 		problem.details.addAll(Waits.ofRunning(running));
 		problem.details.addAll(Waits.ofLateFailures(same.stream().map(Seen::by), List.of(route)));
 		problem.details.addAll(surroundings(route, same));
@@ -241,6 +247,7 @@ final class MethodProblems {
 		}
 		Problem problem = new Problem(Level.NOTE, Kind.SLOW, Runbook.SLOW,
 				"%s takes %s ms on average on %s".formatted(route, mean, Lists.names(served, Seen::label)));
+		markDelayed(problem, route, served);
 		if (!slowed.isEmpty()) {
 			problem.level = Level.WARNING;
 			problem.methods.add(route);

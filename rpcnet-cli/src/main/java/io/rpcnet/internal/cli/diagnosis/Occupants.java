@@ -63,6 +63,13 @@ record Occupants(List<Busy> handlers) {
 		return this.handlers.stream().filter((busy) -> busy.overdue() > 0).toList();
 	}
 
+	/** Return the overdue handlers of each method, those that wait for a pool last. */
+	List<List<Busy>> stuckMethods() {
+		return byMethod(overdue())
+			.sorted(Comparator.comparing((same) -> same.stream().allMatch(Busy::onlyWaitsForPool)))
+			.toList();
+	}
+
 	/** Return the method with the most handlers. */
 	Optional<String> mainRoute() {
 		return byMethod(this.handlers).findFirst().map((same) -> same.get(0).route());
@@ -70,7 +77,7 @@ record Occupants(List<Busy> handlers) {
 
 	/** Return a line for each method that is stuck, or else for the main one. */
 	List<String> describe() {
-		return (areStuck() ? byMethod(overdue()) : byMethod(this.handlers).limit(1))
+		return (areStuck() ? stuckMethods().stream() : byMethod(this.handlers).limit(1))
 			.flatMap((same) -> Lists.group(same, Busy::virtual).values().stream())
 			.map(this::describe)
 			.toList();

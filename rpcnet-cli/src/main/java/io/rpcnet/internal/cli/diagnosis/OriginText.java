@@ -6,7 +6,6 @@ import java.util.Set;
 
 import io.rpcnet.internal.cli.diagnosis.Problem.Kind;
 import io.rpcnet.internal.cli.diagnosis.Problem.Level;
-import io.rpcnet.internal.cli.diagnosis.Recent.Busy;
 
 /**
  * Describes failures that have no other failure as their cause.
@@ -68,9 +67,10 @@ record OriginText(FailureGraph graph, CallerRates rates, List<Failure> origins) 
 			return problem;
 		}
 		if (occupants.areStuck()) {
+			List<String> routes = occupants.stuckMethods().stream().map((same) -> same.get(0).route()).toList();
 			Problem problem = onOrigins(Kind.STUCK,
-					"Handlers of %s are stuck on %s".formatted(Lists.names(occupants.overdue(), Busy::route), nodes()));
-			occupants.overdue().forEach((busy) -> problem.methods.add(busy.route()));
+					"Handlers of %s are stuck on %s".formatted(Lists.inOrder(routes), nodes()));
+			problem.methods.addAll(routes);
 			problem.details.addAll(evidence.ofStuck(occupants));
 			return problem;
 		}

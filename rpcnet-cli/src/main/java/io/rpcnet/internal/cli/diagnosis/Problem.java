@@ -46,6 +46,9 @@ final class Problem {
 	/** The methods where it begins. */
 	final Set<String> methods = new LinkedHashSet<>();
 
+	/** The methods whose handlers are slow or stuck, in a finding without failures. */
+	final Set<Seen<String>> delayed = new LinkedHashSet<>();
+
 	final List<Failure> origins = new ArrayList<>();
 
 	/** The origins and all that they have caused. */

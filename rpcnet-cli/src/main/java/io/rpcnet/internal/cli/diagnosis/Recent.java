@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -117,14 +118,35 @@ record Recent(boolean present, long millis, List<Calls> methods, List<Calls> cal
 			return this.overdue > 0 && this.millis >= LONG_MILLIS;
 		}
 
+		/** Return whether a handler was found elsewhere than in the queue of a pool. */
+		boolean works() {
+			return this.places.stream().anyMatch((place) -> !place.frames().isEmpty() && !place.waitsForPool());
+		}
+
+		boolean onlyWaitsForPool() {
+			return !works() && this.places.stream().anyMatch(Place::waitsForPool);
+		}
+
 	}
 
 	/** Where a running handler is. */
 	record Place(String frames, boolean running, boolean blocked, String lockOwner) {
 
+		/** Matches the frames of libraries, which precede those of the application. */
+		private static final Pattern POOL = Pattern.compile("(?i)pool|datasource|semaphore|bulkhead");
+
 		private static Place read(Json json) {
 			return new Place(json.text("detail"), json.at("running").isTrue(), json.at("blocked").isTrue(),
 					json.at("lockOwner").text("detail"));
+		}
+
+		/** Return whether the frames of a thread or an exception end in a pool. */
+		static boolean isInPool(String frames) {
+			return POOL.matcher(frames).region(0, Math.max(0, frames.indexOf(" from "))).find();
+		}
+
+		boolean waitsForPool() {
+			return isInPool(this.frames);
 		}
 
 		/** Return the innermost frame. */

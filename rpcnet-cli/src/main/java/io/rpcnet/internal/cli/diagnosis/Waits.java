@@ -46,7 +46,7 @@ final class Waits {
 
 	/**
 	 * Return a line for each of the most frequent places of running handlers, and for the
-	 * owners of their locks.
+	 * owners of their locks. Waits for a pool are last, because the others may hold it.
 	 */
 	static List<String> ofRunning(List<Busy> handlers) {
 		List<Place> all = handlers.stream()
@@ -57,7 +57,8 @@ final class Waits {
 		Lists.group(all, Place::frames)
 			.values()
 			.stream()
-			.sorted(Comparator.comparingInt((same) -> -same.size()))
+			.sorted(Comparator.comparing((List<Place> same) -> same.get(0).waitsForPool())
+				.thenComparingInt((same) -> -same.size()))
 			.limit(MAX_RUNNING_PLACES)
 			.forEach((same) -> {
 				lines.add(line(same.get(0).frames(), same.stream().allMatch(Place::running), same.size(), all.size()));
@@ -96,7 +97,11 @@ final class Waits {
 			.limit(MAX_EXCEPTIONS)
 			.map((same) -> "%s threw %s after the calls had ended: %s".formatted(
 					Lists.names(same, (failure) -> failure.route), Lists.count(Failure.count(same), "exception"),
-					same.stream().map((failure) -> failure.detail).filter((detail) -> !detail.isEmpty()).findFirst().orElse(same.get(0).subject)))
+					same.stream()
+						.map((failure) -> failure.detail)
+						.filter((detail) -> !detail.isEmpty())
+						.findFirst()
+						.orElse(same.get(0).subject)))
 			.toList();
 	}
 

@@ -10,7 +10,8 @@
  * <p>
  * {@link Report} parses each summary once. {@link NodeProblems} evaluates the state of
  * nodes, {@link CallProblems} the failures, and {@link MethodProblems} the methods that
- * are stuck, slow or reject their calls without failing.
+ * are stuck, slow or reject their calls without failing. {@link SharedPools} ranks a
+ * method that holds a pool before the methods that wait for it.
  */
 @NullMarked
 package io.rpcnet.internal.cli.diagnosis;

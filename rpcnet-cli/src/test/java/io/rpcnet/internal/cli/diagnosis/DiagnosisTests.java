@@ -33,6 +33,10 @@ class DiagnosisTests {
 
 	private static final String NESTED = "'methods': [{'side': 'server', 'route': 'a.m', 'requests': 10, 'failures': %s, 'millis': 20000}], 'nested': [{'route': 'b.m', 'handler': 'a.m', 'requests': %s, 'millis': 19000}]";
 
+	private static final String QUERY = "Driver.read(D:1) via Statement.execute from A.m(A:1)";
+
+	private static final String BORROW = "Bag.borrow(B:1) via HikariPool.getConnection from A.load(A:2)";
+
 	private static Json node(String label, Json... failures) {
 		return absent(label, "").with("view",
 				Json.EMPTY.with("recent", Json.EMPTY.with("failures", Json.of(List.of(failures)))));
@@ -282,14 +286,19 @@ class DiagnosisTests {
 	@ParameterizedTest
 	@CsvSource({ "a.m, Read timed out, Read timed out", "a.m, '', java.io.IOException", "a.other, Read timed out," })
 	void exceptionAfterTheDeadlineIsShownWithTheTimeoutsOfItsMethod(String route, String detail, String shown) {
-		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000)), thrownLate(route, detail))).lines().stream().skip(1))
-			.containsExactlyElementsOf(Stream.ofNullable(shown).map("  a.m threw 10 exceptions after the calls had ended: "::concat).toList());
+		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000)), thrownLate(route, detail))).lines()
+			.stream()
+			.skip(1))
+			.containsExactlyElementsOf(Stream.ofNullable(shown)
+				.map("  a.m threw 10 exceptions after the calls had ended: "::concat)
+				.toList());
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "20, true", "1, true", "20, false" })
 	void exceptionAfterTheDeadlineIsShownWithOverdueHandlers(int overdue, boolean full) {
-		String fields = STUCK.replace("'overdue': 20", "'overdue': " + overdue) + ", " + thrownLate("a.m", "Read timed out");
+		String fields = STUCK.replace("'overdue': 20", "'overdue': " + overdue) + ", "
+				+ thrownLate("a.m", "Read timed out");
 		assertThat(of(with(full ? node("a", queued("a")) : node("a"), fields)).json().items("problems")).singleElement()
 			.asString()
 			.contains("Read timed out");
@@ -299,6 +308,74 @@ class DiagnosisTests {
 		return "'late': " + List.of(served("a", "EXCEPTION", "INTERNAL", 5000).with("route", route)
 			.with("subject", "java.io.IOException")
 			.with("detail", detail));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "TIMEOUT, TIMEOUT, 0", "TIMEOUT, TIMEOUT, 3", "TIMEOUT, EXCEPTION, 3", "EXCEPTION, TIMEOUT, 1" })
+	void holderOfAPoolRanksBeforeItsVictim(String holder, String victim, int waiting) {
+		Json node = node("a", served("a", holder, LATE, 2000), victim(victim));
+		assertThat(of(with(node, holding(waiting, BORROW))).json().items("problems"))
+			.map((problem) -> problem.at("methods").toString())
+			.containsExactly("[\"a.m\"]", "[\"a.healthy\"]");
+	}
+
+	@Test
+	void victimOfAPoolIsAlsoKnownByItsException() {
+		Json victim = victim("EXCEPTION").with("detail", "SQLException, in HikariPool.timeout(H:1) from A.load(A:2)");
+		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000), victim), holding(0, ""))).lines().toString())
+			.containsSubsequence("a.m times out", "a pool that a.m probably holds", "a.healthy fails");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Http.read(H:1) from A.load(A:2)", "Pools.lock(Pools.java:1)" })
+	void methodThatWaitsForNoPoolKeepsItsRank(String place) {
+		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000), victim("TIMEOUT")), holding(0, place))).lines()
+			.toString()).containsSubsequence("a.healthy times out", "a.m times out").doesNotContain("probably holds");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "100, 0, ! a.m takes", "2000, 1, ! a.m takes", "2000, 0, \u2715 a.healthy times out" })
+	void holderWithoutFailuresIsFirstIfItHasSlowedDownOrUsesThePool(int usual, int waiting, String first) {
+		Diagnosis diagnosis = of(with(node("a", victim("TIMEOUT")), holding(waiting, BORROW)
+				+ ", 'methods': [{'side': 'server', 'route': 'a.m', 'requests': 10, 'millis': 20000}], 'waits': [{'route': 'a.m', 'count': 9}], 'trends': [{'route': 'a.m', 'usualMillis': %s}]"
+					.formatted(usual)));
+		assertThat(diagnosis.lines().get(0)).startsWith(first)
+			.endsWith(diagnosis.json().items("problems").get(0).text("text"));
+		assertThat(diagnosis.check().result()).isEqualTo(Check.Result.NO);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2000, a.m times out", "800, Calls fail at a limit" })
+	void holderOfTheThreadsIsFirstUnlessItOnlyTimesOutInTheQueue(int running, String first) {
+		assertThat(of(
+				with(node("a", served("a", "TIMEOUT", LATE, 2000), queued("a").with("count", 90)),
+						"'busy': [{'route': 'a.m', 'count': 20, 'millis': %s}]".formatted(running)),
+				node("b", made("b", "a", "TIMEOUT", LATE, 2000).with("route", "a.healthy")))
+			.lines()
+			.get(0)).contains(first);
+	}
+
+	@Test
+	void holderOfAPoolIsTheFirstOfTheStuckMethods() {
+		assertThat(
+				of(with(node("a", queued("a")), holding(1, BORROW).replaceAll("'count': (\\d+)", "$0, 'overdue': $1")))
+					.lines())
+			.startsWith("! Handlers of a.m, a.healthy are stuck on a",
+					"  a.m occupies 5 of 20 busy handler threads, for up to 2 s",
+					"  a.healthy occupies 15 of 20 busy handler threads, for up to 2 s",
+					"  Waiting in " + QUERY + ", 1 of 3 samples");
+	}
+
+	private static Json victim(String reason) {
+		return served("a", reason, LATE, 2000).with("route", "a.healthy").with("count", 90).with("requests", 90);
+	}
+
+	/** Describe a method in a query, some of whose handlers wait, and another method. */
+	private static String holding(int waiting, String otherPlace) {
+		String place = "{'detail': '%s', 'blocked': true}";
+		String busy = "{'route': '%s', 'count': %s, 'millis': 2000, 'places': [%s]}";
+		return "'busy': " + List.of(busy.formatted("a.healthy", 15, place.formatted(otherPlace)),
+				busy.formatted("a.m", 5, place.formatted(QUERY) + (", " + place.formatted(BORROW)).repeat(waiting)));
 	}
 
 	@Test
@@ -496,8 +573,9 @@ class DiagnosisTests {
 		Json virtual = with(node("v", queued("a")), STUCK.replace("'count'", "'virtual': true, 'count'"));
 		String line = "  a.m runs on 20 virtual threads, for up to 61 s";
 		assertThat(of(virtual).lines()).contains(line).noneMatch((other) -> other.contains("handler thread"));
-		assertThat(of(with(node("a", queued("a")), STUCK), virtual.with("node", virtual.at("node").with("application", "a"))).lines())
-			.contains(line, "  a.m occupies 20 of 20 busy handler threads, for up to 61 s");
+		assertThat(of(with(node("a", queued("a")), STUCK),
+				virtual.with("node", virtual.at("node").with("application", "a")))
+			.lines()).contains(line, "  a.m occupies 20 of 20 busy handler threads, for up to 61 s");
 	}
 
 	@ParameterizedTest

@@ -1,0 +1,144 @@
+package io.rpcnet.internal.cli.diagnosis;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+import io.rpcnet.internal.cli.diagnosis.Recent.Busy;
+import io.rpcnet.internal.cli.diagnosis.Recent.Place;
+import io.rpcnet.internal.cli.diagnosis.Recent.Wait;
+
+/**
+ * Ranks the findings about a method that holds the connections or the threads of a pool
+ * before those about the methods that only wait for that pool. The victims often have
+ * more failures, and the holder may have none.
+ */
+final class SharedPools {
+
+	/** One handler does not empty a pool. */
+	private static final int MIN_HOLDERS = 2;
+
+	/** Handlers that run for less of their timeout have lost the time in the queue. */
+	private static final double MIN_RUNNING_SHARE = 2.0 / 3;
+
+	private final List<Problem> worstFirst;
+
+	private final Set<Problem> visited = new HashSet<>();
+
+	private final List<Problem> ranked = new ArrayList<>();
+
+	private SharedPools(List<Problem> worstFirst) {
+		this.worstFirst = worstFirst;
+	}
+
+	/** Move each holder before its first victim, and keep the order otherwise. */
+	static List<Problem> holdersFirst(List<Problem> worstFirst) {
+		SharedPools pools = new SharedPools(worstFirst);
+		worstFirst.forEach(pools::rank);
+		return pools.ranked;
+	}
+
+	private void rank(Problem problem) {
+		if (!this.visited.add(problem)) {
+			return;
+		}
+		for (Holder holder : problem.paused ? List.<Holder>of() : holders(problem)) {
+			for (Problem cause : this.worstFirst) {
+				if (cause != problem && holder.isSubjectOf(cause)) {
+					link(cause, holder, problem);
+					rank(cause);
+				}
+			}
+		}
+		this.ranked.add(problem);
+	}
+
+	private static void link(Problem cause, Holder holder, Problem victim) {
+		String line = "Other calls wait for a pool that %s probably holds".formatted(holder.route());
+		if (!cause.details.contains(line)) {
+			cause.details.add(line);
+		}
+		// Notes are listed separately, after all problems
+		if (cause.level == Level.NOTE && victim.level != Level.NOTE) {
+			cause.level = Level.WARNING;
+			cause.methods.add(holder.route());
+			cause.on(holder.node().label);
+		}
+	}
+
+	private static List<Holder> holders(Problem victim) {
+		List<Failure> origins = victim.origins.stream().filter((origin) -> !origin.hasEnded()).toList();
+		Stream<Seen<String>> delayed = Stream.concat(victim.delayed.stream(),
+				origins.stream().filter(Failure::isDelay).map((origin) -> new Seen<>(origin.node, origin.route)));
+		return Stream
+			.concat(origins.stream().flatMap(SharedPools::ofLimit),
+					delayed.distinct().filter(SharedPools::onlyWaits).map(Seen::by).flatMap(SharedPools::ofLibraryPool))
+			.distinct()
+			.toList();
+	}
+
+	// A method that times out because of the queue is itself a victim of the limit
+	private static Stream<Holder> ofLimit(Failure rejected) {
+		Report node = rejected.node;
+		return Occupants.of(List.of(rejected))
+			.mainRoute()
+			.stream()
+			.flatMap(node.recent::busyOf)
+			.filter((busy) -> !busy.route().equals(rejected.route) && node.failures.stream()
+				.filter((own) -> own.is(Reason.TIMEOUT) && !own.isOutgoing() && own.route.equals(busy.route()))
+				.allMatch((own) -> busy.millis() >= MIN_RUNNING_SHARE * own.millis))
+			.map((busy) -> new Holder(node, busy.route(), false));
+	}
+
+	private static Stream<Holder> ofLibraryPool(Report node) {
+		return node.recent.busy()
+			.stream()
+			.filter((busy) -> busy.count() >= MIN_HOLDERS && busy.works())
+			.map((busy) -> new Holder(node, busy.route(), places(node, busy.route()).anyMatch(Place::isInPool)));
+	}
+
+	private static boolean onlyWaits(Seen<String> method) {
+		return method.by().recent.busyOf(method.entry()).noneMatch(Busy::works)
+				&& places(method.by(), method.entry()).anyMatch(Place::isInPool);
+	}
+
+	// A handler with a short timeout for the pool is seen only in its exception
+	private static Stream<String> places(Report node, String route) {
+		return Stream
+			.of(node.recent.busyOf(route).flatMap((busy) -> busy.places().stream()).map(Place::frames),
+					node.recent.waitsOf(route).map(Wait::frames),
+					Stream.concat(node.failures.stream(), node.late.stream())
+						.filter((failure) -> failure.route.equals(route) && failure.mayLackResource())
+						.map((failure) -> failure.detail))
+			.flatMap((frames) -> frames);
+	}
+
+	/**
+	 * A method whose handlers are at work while others wait for a pool.
+	 *
+	 * @param node the node
+	 * @param route the method
+	 * @param alsoWaits whether its other handlers wait for a pool as well. Without that
+	 * evidence, a method that is always slow is no suspect
+	 */
+	private record Holder(Report node, String route, boolean alsoWaits) {
+
+		// Its failures may also be the effects of a slow call that it makes
+		private boolean isSubjectOf(Problem problem) {
+			if (problem.paused) {
+				return false;
+			}
+			if (problem.delayed.contains(new Seen<>(this.node, this.route))) {
+				return problem.level != Level.NOTE || this.alsoWaits;
+			}
+			return problem.level != Level.NOTE && problem.failures.stream()
+				.anyMatch((failure) -> failure.node == this.node && failure.route.equals(this.route)
+						&& failure.isDelay());
+		}
+
+	}
+
+}
