@@ -45,7 +45,7 @@ public final class RecentCalls implements CallMonitor {
 
 	private static final int MAX_EARLIER_FAILURES = 16;
 
-	private static final int MAX_LATE_FAILURES = 16;
+	private static final int MAX_LATE_FAILURES = 12;
 
 	private static final int EARLIER_SECONDS = 600;
 
