@@ -17,6 +17,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
+import io.rpcnet.internal.settings.OwnBeans;
 
 /**
  * Finds the application's converter, which reads the caller and its authorities from a
@@ -55,7 +56,7 @@ public final class TokenConverters {
 	 */
 	public static String describe(ListableBeanFactory beans) {
 		String names = Stream.of(BLOCKING, REACTIVE)
-			.flatMap((type) -> Stream.of(beans.getBeanNamesForType(type, true, false)))
+			.flatMap((type) -> OwnBeans.declaredNames(beans.getBeanNamesForType(type, true, false)).stream())
 			.map((name) -> "'%s' (%s)".formatted(name,
 					Objects.requireNonNullElse(beans.getType(name, false), Converter.class).getName()))
 			.collect(Collectors.joining(" or "));

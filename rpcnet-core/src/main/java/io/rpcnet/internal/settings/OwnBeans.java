@@ -1,11 +1,14 @@
 package io.rpcnet.internal.settings;
 
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -61,6 +64,18 @@ public final class OwnBeans {
 			next = context.getParentBeanFactory();
 		}
 		return beans;
+	}
+
+	/**
+	 * Return the result of a search by type under the names that the application has
+	 * declared. Such a search lists a scoped bean twice, as its proxy and as its target.
+	 */
+	public static List<String> declaredNames(String[] found) {
+		Set<String> names = new LinkedHashSet<>();
+		for (String name : found) {
+			names.add(ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name);
+		}
+		return List.copyOf(names);
 	}
 
 	/** Return whether the context itself has a bean of a type, without creating it. */

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.dev;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -38,7 +37,9 @@ public record ExpressionHandlers(ConfigurableListableBeanFactory beans) {
 	}
 
 	private List<String> named(boolean fallback) {
-		return Arrays.stream(this.beans.getBeanNamesForType(MethodSecurityExpressionHandler.class, true, false))
+		return OwnBeans
+			.declaredNames(this.beans.getBeanNamesForType(MethodSecurityExpressionHandler.class, true, false))
+			.stream()
 			.filter((name) -> this.beans.getType(name, false) != PermittingExpressionHandler.class)
 			.filter((name) -> this.beans.getMergedBeanDefinition(name).isFallback() == fallback)
 			.toList();

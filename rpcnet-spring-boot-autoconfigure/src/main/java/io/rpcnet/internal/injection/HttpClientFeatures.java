@@ -30,6 +30,7 @@ import io.rpcnet.internal.client.settings.ContractSettings;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.migration.SwitchedClient;
+import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.token.RpcTokenProvider;
@@ -206,7 +207,8 @@ public final class HttpClientFeatures {
 	 */
 	private Set<String> feignBeans(MergedAnnotation<?> feign, String className) {
 		Class<?> type = ClassUtils.resolveClassName(className, feign.getType().getClassLoader());
-		Set<String> names = new LinkedHashSet<>(namesOf(type));
+		Set<String> names = new LinkedHashSet<>(
+				OwnBeans.declaredNames(this.beans.getBeanNamesForType(type, true, false)));
 		Stream.of(feign.getClassArray("configuration"))
 			.flatMap((configuration) -> Stream.of(configuration.getDeclaredMethods()))
 			.filter((method) -> type.isAssignableFrom(method.getReturnType()))

@@ -54,6 +54,8 @@ class LateBeansTests {
 
 	private static final String OF_CONTRACT = "--rpcnet.client.contracts[late.Desk].token.provider=provider";
 
+	private static final String OF_LOGIN = "--rpcnet.client.contracts[late.Login].token.provider=provider";
+
 	private static final String OF_APPLICATION = "--rpcnet.client.token.provider=provider";
 
 	private static final String SHORT_TIMEOUT = "--rpcnet.client.timeout=2s";
@@ -137,6 +139,27 @@ class LateBeansTests {
 		TestPropertyValues.of("account=bob").applyTo(this.client);
 		this.client.getBean(ContextRefresher.class).refresh();
 		await().atMost(SOON).until(() -> user().equals("bob"));
+	}
+
+	@Test
+	void refreshReplacesTheTokenOfAProviderWithoutAScope() {
+		start(List.of(ReadingProvider.class), "--account=ada");
+		assertThat(user()).isEqualTo("ada");
+		TestPropertyValues.of("account=bob").applyTo(this.client);
+		this.client.getBean(ContextRefresher.class).refresh();
+		await().atMost(SOON).until(() -> user().equals("bob"));
+	}
+
+	@Test
+	void scopedProviderOfAContractDoesNotServeOthers() {
+		start(List.of(RefreshedProvider.class), OF_LOGIN, "--account=ada");
+		assertThat(user()).isNotEqualTo("ada");
+	}
+
+	@Test
+	void scopedProviderOfAContractLeavesThatOfTheApplication() {
+		start(List.of(RefreshedProvider.class, GeneralProvider.class), OF_LOGIN, "--account=ada");
+		assertThat(user()).isEqualTo("eve");
 	}
 
 	// Expires in many years, and has the user as its signature
@@ -304,6 +327,25 @@ class LateBeansTests {
 		RpcTokenProvider provider(Environment environment) {
 			String token = tokenOf(environment.getProperty("account"));
 			return () -> Mono.just(token);
+		}
+
+	}
+
+	static class ReadingProvider {
+
+		@Bean
+		RpcTokenProvider provider(Environment environment) {
+			return () -> Mono.just(tokenOf(environment.getProperty("account")));
+		}
+
+	}
+
+	static class GeneralProvider {
+
+		@Bean
+		@RefreshScope
+		RpcTokenProvider general() {
+			return () -> Mono.just(tokenOf("eve"));
 		}
 
 	}

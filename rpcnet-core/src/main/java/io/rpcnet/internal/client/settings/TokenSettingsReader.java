@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -229,7 +228,8 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 
 	private @Nullable TokenSource ofBean(Set<String> named) {
 		List<String> names = OwnBeans.find(this.beans,
-				(context) -> Stream.of(context.getBeanNamesForType(RpcTokenProvider.class))
+				(context) -> OwnBeans.declaredNames(context.getBeanNamesForType(RpcTokenProvider.class))
+					.stream()
 					.filter((name) -> !named.contains(name))
 					.toList());
 		if (names.isEmpty()) {
