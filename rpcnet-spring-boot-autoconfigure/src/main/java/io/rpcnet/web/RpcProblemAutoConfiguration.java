@@ -2,8 +2,6 @@ package io.rpcnet.web;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -15,7 +13,6 @@ import org.springframework.web.reactive.DispatcherHandler;
 import org.springframework.web.servlet.DispatcherServlet;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 
-import io.rpcnet.internal.migration.CborEndpointCheck;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.web.HttpFailures;
 import io.rpcnet.internal.web.ReactiveFailures;
@@ -24,7 +21,7 @@ import io.rpcnet.internal.web.ServletFailures;
 /**
  * Auto-configuration that maps an {@code RpcException} or a business error thrown by a
  * web controller to the matching HTTP status. The application's exception handlers take
- * precedence. Also checks how the CBOR format affects controllers.
+ * precedence.
  *
  * @since 0.1.0
  */
@@ -52,11 +49,6 @@ public final class RpcProblemAutoConfiguration {
 			return new ServletFailures(failures(environment), () -> adapter.getObject().getMessageConverters());
 		}
 
-		@Bean
-		SmartInitializingSingleton rpcServletCborCheck(ConfigurableListableBeanFactory beans, Environment environment) {
-			return new CborEndpointCheck(beans, environment, false);
-		}
-
 	}
 
 	/**
@@ -76,12 +68,6 @@ public final class RpcProblemAutoConfiguration {
 			boolean beforeBoot = beans.containsBean(BOOT_BEAN)
 					&& beans.getBean(BOOT_BEAN).getClass().getName().equals(BOOT_CLASS);
 			return new ReactiveFailures(failures(environment), codecs.getWriters(), beforeBoot);
-		}
-
-		@Bean
-		SmartInitializingSingleton rpcReactiveCborCheck(ConfigurableListableBeanFactory beans,
-				Environment environment) {
-			return new CborEndpointCheck(beans, environment, true);
 		}
 
 	}

@@ -1,5 +1,6 @@
 /**
- * Mapping of failed calls to HTTP responses in web applications.
+ * How RpcNet affects an application's own HTTP requests: the responses to failed calls,
+ * and the CBOR format.
  */
 @NullMarked
 package io.rpcnet.web;

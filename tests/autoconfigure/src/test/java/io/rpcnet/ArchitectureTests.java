@@ -132,7 +132,7 @@ class ArchitectureTests {
 			RpcClientRegistrar: registers the clients of @ImportRpcClients
 			# Migration from HTTP
 			BeanOrigin: describes beans without creating them
-			CborEndpointCheck: lists the beans that configure JSON
+			CborCheck: lists the beans that configure JSON, and the REST templates
 			ControllerReview: lists the beans that affect controllers
 			HttpClientReview: lists the beans that affect HTTP clients
 			# The configuration of the application

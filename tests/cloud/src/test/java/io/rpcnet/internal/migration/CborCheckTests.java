@@ -11,6 +11,7 @@ import org.springframework.boot.jackson.JacksonComponent;
 import org.springframework.boot.jackson.JacksonMixin;
 import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
 import org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -23,30 +24,67 @@ import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.codec.ServerCodecConfigurer;
 import org.springframework.http.converter.cbor.JacksonCborHttpMessageConverter;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import org.springframework.test.web.client.MockRestServiceServer;
+import org.springframework.test.web.client.match.MockRestRequestMatchers;
+import org.springframework.test.web.client.response.MockRestResponseCreators;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.test.web.servlet.assertj.MvcTestResult;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.RestTemplate;
 import org.springframework.web.context.WebApplicationContext;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
-import io.rpcnet.web.RpcProblemAutoConfiguration;
+import io.rpcnet.web.CborCheckAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link CborEndpointCheck}.
+ * Tests for {@link CborCheck}.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class CborEndpointCheckTests {
+class CborCheckTests {
 
 	private static final String ID = "[hidden-field:cbor]";
 
 	private final WebApplicationContextRunner mvc = new WebApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(JacksonAutoConfiguration.class,
 				HttpMessageConvertersAutoConfiguration.class, DispatcherServletAutoConfiguration.class,
-				WebMvcAutoConfiguration.class, RpcProblemAutoConfiguration.class));
+				WebMvcAutoConfiguration.class, CborCheckAutoConfiguration.class));
+
+	private final ApplicationContextRunner plain = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(CborCheckAutoConfiguration.class));
+
+	@Test
+	void applicationWithoutHttpHasNoCheck() {
+		this.plain.run((context) -> assertThat(context).doesNotHaveBean(CborCheckAutoConfiguration.class));
+	}
+
+	@Test
+	void templateThatSendsJsonIsNotReported(CapturedOutput output) {
+		this.plain.withBean("rest", RestTemplate.class, () -> new RestTemplate())
+			.run((context) -> assertSends(context.getBean(RestTemplate.class), MediaType.APPLICATION_JSON));
+		assertThat(output).doesNotContain("cbor]");
+	}
+
+	@Test
+	void templateThatHasReplacedItsJsonConverterIsReported(CapturedOutput output) {
+		RestTemplate rest = new RestTemplate();
+		rest.getMessageConverters().removeIf(JacksonJsonHttpMessageConverter.class::isInstance);
+		rest.getMessageConverters().add(new JacksonJsonHttpMessageConverter());
+		this.plain.withBean("rest", RestTemplate.class, () -> rest)
+			.run((context) -> assertSends(rest, MediaType.APPLICATION_CBOR));
+		assertThat(output).contains("'rest' sends request bodies as CBOR", "[http-client-option:rest.cbor]");
+	}
+
+	@Test
+	void lazyTemplateCannotBeChecked(CapturedOutput output) {
+		this.plain.withBean("rest", RestTemplate.class, () -> new RestTemplate(), (bean) -> bean.setLazyInit(true))
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("'rest' cannot be checked");
+	}
 
 	@Test
 	void defaultsAreNotReported(CapturedOutput output) {
@@ -81,11 +119,19 @@ class CborEndpointCheckTests {
 	void webFluxIsReported(CapturedOutput output) {
 		new ReactiveWebApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(JacksonAutoConfiguration.class, WebFluxAutoConfiguration.class,
-					RpcProblemAutoConfiguration.class))
+					CborCheckAutoConfiguration.class))
 			.withUserConfiguration(Accounts.class)
 			.run((context) -> assertThat(context.getBean(ServerCodecConfigurer.class).getReaders()).anyMatch(
 					(reader) -> reader.canRead(ResolvableType.forClass(Account.class), MediaType.APPLICATION_CBOR)));
 		assertThat(output).contains(ID, "CodecCustomizer");
+	}
+
+	private static void assertSends(RestTemplate rest, MediaType format) {
+		MockRestServiceServer server = MockRestServiceServer.createServer(rest);
+		server.expect(MockRestRequestMatchers.content().contentTypeCompatibleWith(format))
+			.andRespond(MockRestResponseCreators.withNoContent());
+		rest.postForLocation("/account", new Account("ada", "secret"));
+		server.verify();
 	}
 
 	private static MvcTestResult requestCbor(WebApplicationContext context) {
