@@ -27,6 +27,7 @@ import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.jwt.TokenDecoder;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
+import io.rpcnet.internal.migration.HttpTokenChecks;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.operations.view.CertificateReport;
 import io.rpcnet.internal.security.AccessRules;
@@ -153,7 +154,7 @@ public final class CallGateAutoConfiguration {
 				beans.containsBean(MethodSecurity.INTERCEPTOR));
 		boolean filterChain = own.hasFilterChain();
 		return new AccessReport(properties, rules, issuer, CertificateReport.of(tls, certificates).used(), methods,
-				filterChain, filterChain && own.hasIntrospector());
+				filterChain ? new HttpTokenChecks(beans) : null, filterChain && own.hasIntrospector());
 	}
 
 }

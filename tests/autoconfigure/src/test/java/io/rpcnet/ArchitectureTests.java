@@ -135,6 +135,7 @@ class ArchitectureTests {
 			CborCheck: lists the beans that configure JSON, and the REST templates
 			ControllerReview: lists the beans that affect controllers
 			HttpClientReview: lists the beans that affect HTTP clients
+			HttpTokenChecks: lists the security filter chains
 			# The configuration of the application
 			ApplicationBeans: separates the application's security beans from those of Boot
 			ApplicationProperties: finds the @ConfigurationProperties beans

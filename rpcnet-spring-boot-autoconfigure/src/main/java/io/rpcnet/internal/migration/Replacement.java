@@ -12,10 +12,7 @@ import org.springframework.util.StringUtils;
  */
 enum Replacement {
 
-	URL_RULES("RPC calls bypass them, so repeat each role or authority with @RequiresPermission or @PreAuthorize. "
-			+ "A JWT decoder, introspector, converter or authentication manager that is set only there does not apply, "
-			+ "so RPC calls may accept a token that HTTP rejects. Move its checks into a decoder, introspector or converter bean",
-			""),
+	URL_RULES("RPC calls bypass them, so repeat each role or authority with @RequiresPermission or @PreAuthorize", ""),
 
 	ASPECT("It runs without an HTTP request, so replace its checks of headers or sessions with an access rule", ""),
 

@@ -2,6 +2,7 @@ package io.rpcnet.internal.migration;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -20,28 +21,52 @@ record SecurityFilters(List<BeanOrigin> beans) {
 
 	private static final String REACTIVE = "org.springframework.security.web.server.SecurityWebFilterChain";
 
+	/** The filters of Spring Security that can verify bearer tokens. */
+	private static final Set<String> TOKEN_FILTERS = Set.of("BearerTokenAuthenticationFilter", "AuthenticationFilter",
+			"AuthenticationWebFilter");
+
+	/**
+	 * Name the chains and customizers that may have their own checks of tokens. No public
+	 * method returns the decoder or the authentication manager of a filter.
+	 */
+	List<String> tokenChecks() {
+		return Stream.concat(ownChains().filter(SecurityFilters::mayCheckTokens), ownCustomizers())
+			.map(BeanOrigin::name)
+			.toList();
+	}
+
+	// The filters of a lazy or scoped chain are unknown
+	private static boolean mayCheckTokens(BeanOrigin chain) {
+		return !chain.type().isInstance(chain.singleton()) || filters(chain)
+			.anyMatch((filter) -> isAdded(filter) || TOKEN_FILTERS.contains(filter.getClass().getSimpleName()));
+	}
+
 	Stream<Difference> find() {
 		return Stream.of(added(), chains(), customizers()).flatMap(Function.identity());
 	}
 
 	// These also change the default chain
-	private Stream<Difference> customizers() {
+	private Stream<BeanOrigin> ownCustomizers() {
 		return this.beans.stream()
-			.filter((bean) -> bean.is("org.springframework.security.config.Customizer") && !isDefault(bean))
-			.map((bean) -> Difference.unchecked(Difference.APPLICATION, bean.name(),
-					"any URL rules and token checks of the security customizer '%s'".formatted(bean.name()),
-					Replacement.URL_RULES));
+			.filter((bean) -> bean.is("org.springframework.security.config.Customizer") && !isDefault(bean));
 	}
 
-	// No public method returns the rules of a chain, or how it verifies tokens
+	private Stream<BeanOrigin> ownChains() {
+		return this.beans.stream().filter((bean) -> (bean.is(SERVLET) || bean.is(REACTIVE)) && !isDefault(bean));
+	}
+
+	private Stream<Difference> customizers() {
+		return ownCustomizers().map((bean) -> Difference.unchecked(Difference.APPLICATION, bean.name(),
+				"any URL rules of the security customizer '%s'".formatted(bean.name()), Replacement.URL_RULES));
+	}
+
+	// No public method returns the rules of a chain
 	private Stream<Difference> chains() {
-		return this.beans.stream()
-			.filter((bean) -> (bean.is(SERVLET) || bean.is(REACTIVE)) && !isDefault(bean))
-			.map((bean) -> Difference.unchecked(Difference.APPLICATION, bean.name(),
-					((bean.singleton() != null) ? "the URL rules and token checks of the filter chain '%s'"
-							: "the URL rules, token checks and filters of the lazy filter chain '%s'")
-						.formatted(bean.name()),
-					Replacement.URL_RULES));
+		return ownChains().map((bean) -> Difference.unchecked(Difference.APPLICATION, bean.name(),
+				((bean.singleton() != null) ? "the URL rules of the filter chain '%s'"
+						: "the URL rules and filters of the lazy filter chain '%s'")
+					.formatted(bean.name()),
+				Replacement.URL_RULES));
 	}
 
 	// The chains of Spring Boot only require authentication
@@ -54,13 +79,17 @@ record SecurityFilters(List<BeanOrigin> beans) {
 	private Stream<Difference> added() {
 		Stream<?> added = this.beans.stream()
 			.flatMap(SecurityFilters::filters)
-			.filter((filter) -> !filter.getClass().getName().startsWith("org.springframework.security.")
-					&& !HarmlessExtensions.contain(filter.getClass()))
+			.filter(SecurityFilters::isAdded)
 			// A filter that is a bean is reported as such
 			.filter((filter) -> BeanOrigin.nameOf(filter, this.beans).isEmpty());
 		return Difference.keysOf(added)
 			.map((name) -> Difference.lost(Difference.APPLICATION, name, "the security filter " + name,
 					Replacement.FILTER));
+	}
+
+	private static boolean isAdded(Object filter) {
+		return !filter.getClass().getName().startsWith("org.springframework.security.")
+				&& !HarmlessExtensions.contain(filter.getClass());
 	}
 
 	// The names are compared first, because Spring Security is optional

@@ -27,18 +27,21 @@ import io.rpcnet.security.SecurityProperties;
  *
  * @param issuer returns the issuer of the accepted tokens, or null when none are accepted
  * @param certificates returns the certificates of this node
- * @param filterChain whether the application has a security filter chain
- * @param opaqueTokens whether that chain can verify opaque tokens
+ * @param httpTokenChecks names the beans with which the security filter chains may verify
+ * tokens in their own way; null if the application has no chain
+ * @param opaqueTokens whether a chain can verify opaque tokens
  */
 public record AccessReport(SecurityProperties settings, AccessRules rules, Supplier<@Nullable String> issuer,
-		Supplier<List<ChainCertificate>> certificates, MethodSecurity methodSecurity, boolean filterChain,
-		boolean opaqueTokens) implements SmartInitializingSingleton {
+		Supplier<List<ChainCertificate>> certificates, MethodSecurity methodSecurity,
+		@Nullable Supplier<List<String>> httpTokenChecks, boolean opaqueTokens) implements SmartInitializingSingleton {
 
 	// Logging configurations refer to this name
 	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.security.AccessReport");
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		// A node without services also verifies tokens, as a director or for operators
+		warnOfHttpTokenChecks();
 		AccessRules.Decisions decided = this.rules.now();
 		List<ExportedContract> services = decided.services()
 			.stream()
@@ -78,6 +81,24 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 	}
 
+	private void warnOfHttpTokenChecks() {
+		if (this.httpTokenChecks == null) {
+			return;
+		}
+		String tokens = acceptedIssuer();
+		if (tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) {
+			return;
+		}
+		for (String bean : this.httpTokenChecks.get()) {
+			StartupWarning.UNVERIFIED_TOKENS.atLevel(2)
+				.reportFor(bean, logger,
+						"RPC calls accept tokens from {}, and may accept one that HTTP rejects: a decoder, 'jwkSetUri', introspector, converter, "
+								+ "authentication manager or filter that is set only in '{}' does not apply to them, and cannot be checked. "
+								+ "Move any such checks into a decoder, introspector or converter bean, and then ignore this warning",
+						tokens, bean);
+		}
+	}
+
 	private @Nullable String acceptedIssuer() {
 		try {
 			return this.issuer.get();
@@ -109,7 +130,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 
 	private void warnOfWebSecurity(List<ExportedContract> services, AccessRules.Decisions decided,
 			@Nullable String tokens) {
-		if (!this.filterChain) {
+		if (this.httpTokenChecks == null) {
 			return;
 		}
 		List<String> open = services.stream()

@@ -49,7 +49,7 @@ class SecuredControllerReviewTests {
 	@Test
 	void webFluxExtensionsAreReportedButNoDefaults() {
 		assertReported(Reactive.class, WebApplicationType.REACTIVE, """
-				application/chain                           URL rules.*JWT decoder.*authentication manager
+				application/chain                           URL rules
 				application/rules                           security customizer
 				application/filter                          access rule
 				application/web.configureArgumentResolvers  Cannot be checked.*Any caller chooses
@@ -64,7 +64,7 @@ class SecuredControllerReviewTests {
 	@Tag("slow")
 	void filterInTheSecurityChainIsReportedButNoDefaults() {
 		assertReported(Servlet.class, WebApplicationType.SERVLET,
-				"application/ForwardedHeaderFilter security filter\napplication/chain URL rules.*JWT decoder");
+				"application/ForwardedHeaderFilter security filter\napplication/chain URL rules");
 	}
 
 	@Test
