@@ -109,6 +109,17 @@ class ControllerRulesTests {
 		assertThat(service.getBody()).contains((status == 200) ? controller.getBody() : "'customer' must not be null");
 	}
 
+	@Test
+	void requiredListMustNotBeEmpty() {
+		Orders orders = node.getBean(RpcClientFactory.class).create(Orders.class);
+		assertThat(post("/count?codes=1", "{}").getStatusCode().value()).isEqualTo(400);
+		assertThat(orders.count(List.of(1L), new int[] { 2 })).isEqualTo(2);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> orders.count(List.of(), new int[] { 2 }))
+			.withMessageContaining("'ids' must not be empty");
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> orders.count(List.of(1L), new int[0]))
+			.withMessageContaining("'codes' must not be empty");
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 404, 409, 429, 503 })
 	void errorResponseKeepsItsStatusAndRetryAfter(int status) {
@@ -186,6 +197,9 @@ class ControllerRulesTests {
 		String find(@RequestParam String customer, @RequestParam(defaultValue = "${page.size:20}") int size,
 				@RequestParam(defaultValue = "a,b") List<String> tags, @RequestParam(required = false) String note);
 
+		@PostMapping("/count")
+		int count(@RequestParam List<Long> ids, @RequestParam int[] codes);
+
 		@PostMapping("/fail")
 		void fail(@RequestParam int status);
 
@@ -204,6 +218,11 @@ class ControllerRulesTests {
 		@Override
 		public String find(String customer, int size, List<String> tags, String note) {
 			return "%s %d %s %s".formatted(customer, size, tags, note);
+		}
+
+		@Override
+		public int count(List<Long> ids, int[] codes) {
+			return ids.size() + codes.length;
 		}
 
 		@Override

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.pagehelper.PageInfo;
+import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -79,6 +80,12 @@ class StartupWarningsTests {
 	}
 
 	@Test
+	void nonNullListThatMayBeEmptyIsOnlyLogged(CapturedOutput output) {
+		this.nodes.start(Stock.class, FAIL, "--rpcnet.warnings.ignore=plaintext");
+		assertThat(output).contains("required lists of the methods [count]", "[request-parameter:shop.Stock]");
+	}
+
+	@Test
 	void unknownIdIsRejected() {
 		assertThatRuntimeException()
 			.isThrownBy(() -> this.nodes.start(Shop.class, "--rpcnet.warnings.ignore=lost-properties"))
@@ -97,6 +104,18 @@ class StartupWarningsTests {
 		com.github.pagehelper.Page<Customer> second(@PathVariable Long id, @RequestHeader String tenant);
 
 		PageInfo<Customer> third(MultipartFile photo);
+
+	}
+
+	@NullMarked
+	@RpcService
+	@RpcContract(name = "shop.Stock")
+	@EnableAutoConfiguration
+	public static class Stock {
+
+		public int count(@RequestParam List<Long> ids) {
+			return ids.size();
+		}
 
 	}
 

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.server.route;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -35,6 +36,8 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 
 	private static final String PROPERTY = "rpcnet.server.handlers.enforce-request-parameters";
 
+	private static final String PACKAGE = "org.springframework.web.bind.annotation.";
+
 	private static final List<String> ANNOTATIONS = List.of("RequestParam", "PathVariable", "RequestHeader",
 			"CookieValue", "RequestPart", "RequestBody");
 
@@ -45,6 +48,7 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 	static void install(Contract contract, RouteTable routes, boolean enforced,
 			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
 		List<String> ignored = new ArrayList<>();
+		List<String> withLists = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
 			MethodParameter[] declared = new AnnotatedMethod(method.handler(routes.serviceType(contract)))
@@ -64,19 +68,48 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 						|| !parameter.declared.getParameterType().isPrimitive())) {
 				ignored.add(method.name());
 			}
+			else if (hasRequiredList(declared)) {
+				withLists.add(method.name());
+			}
 		});
 		if (!ignored.isEmpty()) {
 			StartupWarning.REQUEST_PARAMETER.reportFor(contract.name(), LoggerFactory.getLogger(RequestParameter.class),
 					"Over RPC, the required request parameters of the methods {} of '{}' may be null, and 'defaultValue' is ignored. Set '{}' to true for the behavior of controllers",
 					ignored, contract.name(), PROPERTY);
 		}
+		else if (!withLists.isEmpty()) {
+			StartupWarning.REQUEST_PARAMETER.atLevel(2)
+				.reportFor(contract.name(), LoggerFactory.getLogger(RequestParameter.class),
+						"Over RPC, the required lists of the methods {} of '{}' may be empty. Set '{}' to true for the behavior of controllers",
+						withLists, contract.name(), PROPERTY);
+		}
+	}
+
+	private static boolean hasRequiredList(MethodParameter[] parameters) {
+		for (MethodParameter parameter : parameters) {
+			if (isRequiredList(parameter)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	// An HTTP client omits a list without elements. Bytes are one value
+	private static boolean isRequiredList(MethodParameter parameter) {
+		Class<?> type = parameter.getParameterType();
+		if (type == byte[].class || !(type.isArray() || Collection.class.isAssignableFrom(type))) {
+			return false;
+		}
+		MergedAnnotation<?> query = MergedAnnotations.from(parameter.getParameterAnnotations())
+			.get(PACKAGE + "RequestParam");
+		return query.isPresent() && query.getBoolean("required") && !parameter.isOptional();
 	}
 
 	private static @Nullable RequestParameter read(MethodParameter parameter, boolean neverNull,
 			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
 		MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
 		for (String name : ANNOTATIONS) {
-			MergedAnnotation<?> annotation = annotations.get("org.springframework.web.bind.annotation." + name);
+			MergedAnnotation<?> annotation = annotations.get(PACKAGE + name);
 			if (annotation.isPresent() && annotation.getValue("defaultValue").isPresent()
 					&& annotation.hasNonDefaultValue("defaultValue")) {
 				return new RequestParameter(parameter, false,
@@ -89,7 +122,7 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 						() -> CollectionFactory.createMap(parameter.getParameterType(), 0));
 			}
 			if (annotation.isPresent() && annotation.getBoolean("required") && !neverNull && !parameter.isOptional()) {
-				return new RequestParameter(parameter, name.equals("PathVariable")
+				return new RequestParameter(parameter, name.equals("PathVariable") || isRequiredList(parameter)
 						|| (name.equals("RequestPart") && parameter.getParameterType() != String.class), null);
 			}
 		}
@@ -126,8 +159,8 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 					: sent;
 		}
 		else if (sent == null || (this.filled && ObjectUtils.isEmpty(sent))) {
-			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
-					"The parameter '%s' must not be null or missing.".formatted(name()));
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT, "The parameter '%s' must not be %s.".formatted(name(),
+					(sent != null) ? "empty" : "null or missing"));
 		}
 	}
 
