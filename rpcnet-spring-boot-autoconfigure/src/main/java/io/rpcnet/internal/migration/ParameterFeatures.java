@@ -5,10 +5,13 @@ import java.lang.reflect.Parameter;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -23,6 +26,8 @@ final class ParameterFeatures {
 
 	private static final String QUERY = "org.springframework.web.bind.annotation.RequestParam";
 
+	private static final String PATH = "org.springframework.web.bind.annotation.PathVariable";
+
 	private static final List<String> HEADERS = List.of("org.springframework.web.bind.annotation.RequestHeader",
 			"org.springframework.web.bind.annotation.CookieValue");
 
@@ -30,9 +35,43 @@ final class ParameterFeatures {
 	}
 
 	static Stream<Difference> of(SwitchedClient client) {
-		return client.methods()
-			.flatMap((method) -> Stream.of(method.getParameters()))
-			.flatMap((parameter) -> sent(client.scope(), parameter));
+		return Stream.concat(order(client),
+				client.methods()
+					.flatMap((method) -> Stream.of(method.getParameters()))
+					.flatMap((parameter) -> sent(client.scope(), parameter)));
+	}
+
+	private static Stream<Difference> order(SwitchedClient client) {
+		List<String> signatures = client.methods()
+			.filter(ParameterFeatures::canSwapArguments)
+			.map((method) -> Stream.of(method.getParameters())
+				.map(Parameter::getName)
+				.collect(Collectors.joining(", ", method.getName() + "(", ")")))
+			.sorted()
+			.toList();
+		return signatures.isEmpty() ? Stream.empty()
+				: Stream.of(Difference.unchecked(client.scope(), "parameters",
+						"whether the service shares the interface with " + String.join(", ", signatures),
+						Replacement.POSITION));
+	}
+
+	// A call fails if it swaps arguments of different shapes
+	private static boolean canSwapArguments(Method method) {
+		return Stream.of(method.getParameters()).map(ParameterFeatures::shape).distinct().count() < method
+			.getParameterCount();
+	}
+
+	private static String shape(Parameter parameter) {
+		Class<?> type = valueType(ResolvableType.forType(parameter.getParameterizedType())).toClass();
+		return isList(type) ? "list" : BeanUtils.isSimpleValueType(type) ? "scalar" : "object";
+	}
+
+	private static ResolvableType valueType(ResolvableType declared) {
+		return (declared.toClass() == Optional.class) ? declared.getGeneric() : declared;
+	}
+
+	private static boolean isList(Class<?> type) {
+		return type.isArray() || Collection.class.isAssignableFrom(type);
 	}
 
 	private static Stream<Difference> sent(String scope, Parameter parameter) {
@@ -54,7 +93,8 @@ final class ParameterFeatures {
 		return Stream.concat(order(controller),
 				controller.handlers()
 					.flatMap((handler) -> Stream.of(new AnnotatedMethod(handler).getMethodParameters()))
-					.flatMap((parameter) -> received(controller.scope(), parameter)));
+					.flatMap((parameter) -> Stream.concat(received(controller.scope(), parameter),
+							commas(controller.scope(), parameter))));
 	}
 
 	private static Stream<Difference> order(ExportedController controller) {
@@ -93,11 +133,24 @@ final class ParameterFeatures {
 			return Stream.of(difference(scope, parameter.getParameter(), "unknown",
 					"is absent if the caller sends an unknown constant, which HTTP rejects", Replacement.ABSENCE));
 		}
-		if ((type.isArray() || Collection.class.isAssignableFrom(type)) && !hasDefault(query)) {
+		if (isList(type) && !hasDefault(query)) {
 			return Stream.of(difference(scope, parameter.getParameter(), "empty",
 					"is empty instead of absent if the caller sends no elements", Replacement.ABSENCE));
 		}
 		return Stream.empty();
+	}
+
+	// A typed client can put a comma only into an element that is text
+	private static Stream<Difference> commas(String scope, MethodParameter parameter) {
+		MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
+		ResolvableType type = valueType(ResolvableType.forMethodParameter(parameter));
+		ResolvableType element = type.isArray() ? type.getComponentType() : type.asCollection().getGeneric();
+		boolean split = isList(type.toClass()) && element.toClass().isAssignableFrom(String.class)
+				&& Stream.concat(Stream.of(QUERY, PATH), HEADERS.stream()).anyMatch(annotations::isPresent);
+		return split
+				? Stream.of(difference(scope, parameter.getParameter(), "commas",
+						"gets an element with commas unchanged, which HTTP can split", Replacement.ELEMENTS))
+				: Stream.empty();
 	}
 
 	private static boolean hasDefault(MergedAnnotation<?> annotation) {

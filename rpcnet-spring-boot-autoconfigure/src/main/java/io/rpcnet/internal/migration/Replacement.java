@@ -33,6 +33,8 @@ enum Replacement {
 
 	VALUE("Pass the value as an argument", ""),
 
+	ELEMENTS("Let callers pass separate elements", ""),
+
 	ABSENCE("Handle that value in the handler", ""),
 
 	VALIDATION("Restrict and validate the arguments with constraints, or in the handler",

@@ -94,6 +94,7 @@ class FeignFeaturesTests {
 		WarningItems.assertReported(output,
 				"""
 						application/tenant                               RequestInterceptor 'tenant' does not apply.*RpcCallLocal
+						Stock/parameters                                 with sold.*by position
 						application/defaultHeader                        RpcCallLocal
 						application/defaultOAuth2AccessTokenInterceptor  token
 						application/transformer                          RpcCallLocal

@@ -58,16 +58,18 @@ class SeparateInterfacesTests {
 	void callerReportsWhatOnlyItsHttpClientApplies(CapturedOutput output) {
 		this.nodes.start(Caller.class, "--rpcnet.client.timeout=60s", "--rpcnet.client.contracts.Bank.protocol=rpc",
 				"--rpcnet.client.contracts.Bank.addresses=127.0.0.1:1");
-		WarningItems.assertReported(output, JSON + """
-				Bank/note.token.header            by position
-				Bank/note.session.header          by position
-				Bank/rate.currency.defaultValue   Pass the value
-				Bank/open.query                   Pass the value
-				Bank/flagged.query                Pass the value
-				Bank/open.Retryable               RpcException
-				Bank/BankClient.Retryable         RpcException
-				application/teller.pay.Retryable  RpcException
-				""");
+		WarningItems.assertReported(output,
+				JSON + """
+						Bank/parameters                   with between.from, to., note.token, session, text., rate.currency, amount.. RPC passes
+						Bank/note.token.header            by position
+						Bank/note.session.header          by position
+						Bank/rate.currency.defaultValue   Pass the value
+						Bank/open.query                   Pass the value
+						Bank/flagged.query                Pass the value
+						Bank/open.Retryable               RpcException
+						Bank/BankClient.Retryable         RpcException
+						application/teller.pay.Retryable  RpcException
+						""");
 	}
 
 	@Test
@@ -77,6 +79,8 @@ class SeparateInterfacesTests {
 				Bank/parameters          for transfer.from, to.. RPC passes arguments by position
 				Bank/find.ids.empty      empty instead of absent
 				Bank/find.names.empty    empty instead of absent
+				Bank/find.names.commas   separate elements
+				Bank/find.kinds.commas   separate elements
 				Bank/due.first.unknown   unknown constant
 				Bank/due.second.unknown  unknown constant
 				""");
@@ -92,6 +96,9 @@ class SeparateInterfacesTests {
 
 		@GetExchange("/rate")
 		String rate(@RequestParam(defaultValue = "EUR") String currency, @RequestParam(defaultValue = "1") int amount);
+
+		@GetExchange("/tagged")
+		String tagged(@RequestParam String owner, @RequestParam List<String> tags);
 
 		@GetExchange("/orders?status=OPEN")
 		@Retryable(excludes = HttpClientErrorException.Conflict.class)
