@@ -49,17 +49,20 @@ public record CborCheck(ConfigurableListableBeanFactory beans, Environment envir
 	}
 
 	private static void checkTemplate(BeanOrigin bean) {
-		String finding = !(bean.singleton() instanceof RestTemplate template)
-				? "cannot be checked, but sends request bodies as CBOR if that converter precedes the one for JSON"
-				: prefersCbor(template)
-						? "sends request bodies as CBOR, because that converter precedes the one for JSON" : null;
-		if (finding != null) {
-			StartupWarning.HTTP_CLIENT_OPTION.atLevel(2)
-				.reportFor(bean.name() + ".cbor", logger,
-						"RpcNet adds Jackson's CBOR format. Without a Content-Type, the RestTemplate '{}' {}. "
-								+ "Call getMessageConverters().removeIf(JacksonCborHttpMessageConverter.class::isInstance) on it",
-						bean.name(), finding);
+		if (!(bean.singleton() instanceof RestTemplate template)) {
+			report(bean, "cannot be checked, but sends request bodies as CBOR if");
 		}
+		else if (prefersCbor(template)) {
+			report(bean, "sends request bodies as CBOR, because");
+		}
+	}
+
+	private static void report(BeanOrigin template, String finding) {
+		StartupWarning.HTTP_CLIENT_OPTION.atLevel(2)
+			.reportFor(template.name() + ".cbor", logger,
+					"RpcNet adds Jackson's CBOR format. Without a Content-Type, the RestTemplate '{}' {} that converter precedes the one for JSON. "
+							+ "Call getMessageConverters().removeIf(JacksonCborHttpMessageConverter.class::isInstance) on it",
+					template.name(), finding);
 	}
 
 	// The first converter that can write a body decides. Without one for JSON, CBOR is
