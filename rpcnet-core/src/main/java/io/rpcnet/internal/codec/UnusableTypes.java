@@ -27,8 +27,8 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 
 import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.OrderedCollections;
-import io.rpcnet.internal.codec.jackson.UnknownConstants;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
+import io.rpcnet.internal.codec.jackson.UnknownConstants;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.codec.jackson.time.LegacyTime;

@@ -68,7 +68,10 @@ final class NumberRanges extends ValueDeserializerModifier {
 	@Override
 	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type, KeyDeserializer keys) {
 		Class<?> number = type.getRawClass();
-		return !(NUMBERS.contains(number) && Libraries.contain(keys.getClass())) ? keys : new KeyDeserializer() {
+		if (!NUMBERS.contains(number) || !Libraries.contain(keys.getClass())) {
+			return keys;
+		}
+		return new KeyDeserializer() {
 
 			@Override
 			public @Nullable Object deserializeKey(String key, DeserializationContext context) {
