@@ -87,7 +87,7 @@ final class QueueDetector {
 		this.capacity = Math.max(round.slowRate(), this.lastRate);
 		this.lastRate = round.slowRate();
 		this.wasMostlySlow = round.isMostlySlow();
-		this.lastFastest = round.fastest();
+		this.lastFastest = round.fastestWaiting();
 		this.lastSlowest = round.slowest();
 		this.lastInFlight = round.inFlight();
 		if (isFull(round)) {
@@ -138,7 +138,7 @@ final class QueueDetector {
 		boolean enough = (round.isOverdue() && round.fastest() > this.lastSlowest)
 				|| (round.isMostlySlow() && round.slowResults() >= MIN_RESULTS && flat);
 		return enough && round.inFlight() > this.lastInFlight
-				&& round.fastest() > this.lastFastest + MIN_RISE * round.length();
+				&& round.fastestWaiting() > this.lastFastest + MIN_RISE * round.length();
 	}
 
 	private boolean isFilling(Round round) {

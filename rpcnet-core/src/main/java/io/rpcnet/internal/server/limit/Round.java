@@ -56,6 +56,8 @@ final class Round {
 
 	private double fastest = Double.POSITIVE_INFINITY;
 
+	private double fastestWaiting = Double.POSITIVE_INFINITY;
+
 	private double slowest;
 
 	private double sumOfLatencies;
@@ -72,6 +74,7 @@ final class Round {
 		this.lastLateResults = 0;
 		this.sumOfShares = 0;
 		this.fastest = Double.POSITIVE_INFINITY;
+		this.fastestWaiting = Double.POSITIVE_INFINITY;
 		this.slowest = 0;
 		this.sumOfLatencies = 0;
 	}
@@ -87,7 +90,12 @@ final class Round {
 		}
 		if (hasResult) {
 			this.slowResults++;
-			this.promptResults += (latency < PROMPT * timeout) ? 1 : 0;
+			if (latency < PROMPT * timeout) {
+				this.promptResults++;
+			}
+			else {
+				this.fastestWaiting = Math.min(this.fastestWaiting, latency);
+			}
 			this.lastLateResults = (latency > LATE * timeout) ? this.lastLateResults + 1 : 0;
 			this.fastest = Math.min(this.fastest, latency);
 			this.slowest = Math.max(this.slowest, latency);
@@ -163,6 +171,14 @@ final class Round {
 	/** Return the lowest latency of a slow result, or infinity without one. */
 	double fastest() {
 		return this.fastest;
+	}
+
+	/**
+	 * Like {@link #fastest}, but without prompt results if there are others. They may
+	 * have overtaken the queue, as HikariCP allows.
+	 */
+	double fastestWaiting() {
+		return (this.slowResults > this.promptResults) ? this.fastestWaiting : this.fastest;
 	}
 
 	/** Return the highest latency of a slow result, or zero without one. */

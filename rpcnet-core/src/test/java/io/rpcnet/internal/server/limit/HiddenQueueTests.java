@@ -53,6 +53,8 @@ class HiddenQueueTests {
 				overload("short stall", 0.8, 1, 5,
 						(node) -> node.pooled(0.1, FAST.between(2, 2.3, Work.about(0.05)), TRIPLE)),
 				overload("unfair pool", 0.85, 1, 5, (node) -> node.pooled(0.1, FAST, TRIPLE).unfair(0.3)),
+				overload("small unfair pool", 0.9, 1, 7,
+						(node) -> node.connections(2).pooled(0.1, Work.about(0.008), 1, 60, 7, 750).unfair(0.1)),
 				overload("pool gets slower", 0.9, 1, 9,
 						(node) -> node.pooled(0.1, FAST.between(1, 9, Work.about(0.02)), 9, 1200)),
 				overload("two methods", 0.9, 1, 9,
