@@ -18,7 +18,7 @@ import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
- * Adds {@link CallerAdvice} and {@link FutureCallerAdvice} to typed clients that have
+ * Adds {@link CallerAdvice} and {@link ThreadCallerAdvice} to typed clients that have
  * other advice, and checks their cache keys. Must follow the post-processors that add
  * advice.
  */
@@ -47,7 +47,7 @@ public record AdvisedClients(StartupWarnings warnings) implements BeanPostProces
 		// Without the advice, a retry that loses its caller logs a warning
 		if (!proxy.isFrozen()) {
 			proxy.addAdvice(0, new CallerAdvice(client));
-			proxy.addAdvice(new FutureCallerAdvice(client));
+			proxy.addAdvice(new ThreadCallerAdvice(client));
 		}
 		return bean;
 	}

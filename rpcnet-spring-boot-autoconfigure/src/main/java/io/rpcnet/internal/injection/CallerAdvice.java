@@ -34,7 +34,7 @@ record CallerAdvice(ClientHandler client) implements MethodInterceptor {
 		if (method.contractMethod().result().style() != ResultStyle.FUTURE) {
 			return resolvingCaller(invocation.proceed(), method, invocation.getArguments());
 		}
-		FutureCallerAdvice.remember(invocation, method);
+		ThreadCallerAdvice.remember(invocation, method);
 		Object result = invocation.proceed();
 		return (result instanceof CompletionStage<?> stage)
 				? ContextualFuture.ofAdvice(stage.toCompletableFuture(), method.tracer()) : result;

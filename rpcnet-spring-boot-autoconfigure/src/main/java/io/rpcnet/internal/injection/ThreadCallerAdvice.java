@@ -18,7 +18,7 @@ import io.rpcnet.internal.proxy.ClientHandler;
  * no caller, this gives it the last known caller of the invocation. In explicit mode, it
  * only warns.
  */
-record FutureCallerAdvice(ClientHandler client) implements MethodInterceptor {
+record ThreadCallerAdvice(ClientHandler client) implements MethodInterceptor {
 
 	/** The key of an attribute that the clones of an invocation share. */
 	private static final String LAST_CALLER = ThreadCaller.class.getName();
