@@ -1,5 +1,6 @@
 package io.rpcnet.internal.context;
 
+import java.util.IdentityHashMap;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,40 @@ public record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable Rpc
 	public static Map<RpcCallLocal<?>, Object> byBean(ContextView context) {
 		CallLocalValues values = in(context);
 		return (values != null) ? values.byBean : Map.of();
+	}
+
+	/**
+	 * Apply the values that the application has written to a Reactor context for its own
+	 * accessors of the thread-locals.
+	 * @param values the values so far, by bean
+	 */
+	@SuppressWarnings("try")
+	public static Map<RpcCallLocal<?>, Object> overrideBy(ContextView context, Map<RpcCallLocal<?>, Object> values) {
+		Context entries = CallLocalAccessor.isUnused() ? Context.empty() : ThreadLocals.ofApplication(context);
+		if (entries.isEmpty()) {
+			return values;
+		}
+		Map<RpcCallLocal<?>, Object> written;
+		try (RpcContext.Scope scope = ThreadLocals.only(entries)) {
+			written = CallLocalAccessor.read();
+		}
+		if (written == null) {
+			return values;
+		}
+		Map<RpcCallLocal<?>, Object> all = new IdentityHashMap<>(values);
+		CallLocalValues propagated = in(context);
+		written.forEach((bean, value) -> {
+			if (propagated == null || !propagated.explains(bean, value)) {
+				all.put(bean, value);
+			}
+		});
+		return all;
+	}
+
+	// Capturing copies a value to both entries, but keeps the entry of a removed one
+	private boolean explains(RpcCallLocal<?> bean, Object entry) {
+		Object own = this.byBean.get(bean);
+		return (own != null) ? own.equals(entry) : this.call != null;
 	}
 
 	/** Return whether each of these values equals the given one of its bean. */

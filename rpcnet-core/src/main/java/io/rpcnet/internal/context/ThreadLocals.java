@@ -108,6 +108,14 @@ public final class ThreadLocals {
 		return collect((accessor) -> context.getOrDefault(accessor.key(), null));
 	}
 
+	/** Return those entries of a Reactor context that have an application's accessor. */
+	static Context ofApplication(ContextView context) {
+		return hasApplicationAccessor()
+				? collect(
+						(accessor) -> isOfFramework(accessor.key()) ? null : context.getOrDefault(accessor.key(), null))
+				: Context.empty();
+	}
+
 	private static Context collect(Function<ThreadLocalAccessor<?>, @Nullable Object> source) {
 		Context values = Context.empty();
 		for (ThreadLocalAccessor<?> accessor : accessors) {

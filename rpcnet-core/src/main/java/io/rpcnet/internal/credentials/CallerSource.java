@@ -109,8 +109,9 @@ public record CallerSource(@Nullable String explicitKey, @Nullable CallLocals lo
 			boolean identify) {
 		RpcContext options = options(context, reactor);
 		if (identify) {
+			Map<RpcCallLocal<?>, Object> values = values(origin, context, reactor);
 			return new ResolvedCaller(origin, context, options, user(origin, context, reactor),
-					values(origin, context, reactor));
+					ownsEntries(origin, context, reactor) ? CallLocalValues.overrideBy(reactor, values) : values);
 		}
 		return (context == null && options == null) ? ResolvedCaller.ANONYMOUS
 				: new ResolvedCaller(origin, context, options, Context.empty(), Map.of());
@@ -155,6 +156,19 @@ public record CallerSource(@Nullable String explicitKey, @Nullable CallLocals lo
 			return found.byBean();
 		}
 		return (handled != null) ? CallLocalValues.byBean(InternalRpcContext.values(handled)) : Map.of();
+	}
+
+	// The subscriber of a caller that was passed on may work for another caller
+	private boolean ownsEntries(Origin origin, @Nullable RpcContext context, ContextView reactor) {
+		if (isExplicit() || origin == Origin.ARGUMENT || !sendsValues()) {
+			return false;
+		}
+		if (origin != Origin.SUBSCRIBER) {
+			return true;
+		}
+		CallLocalValues propagated = CallLocalValues.in(reactor);
+		return context != null && !InternalRpcContext.isCaptured(context) && propagated != null
+				&& InternalRpcContext.areOfSameCall(propagated.call(), context);
 	}
 
 	// Within a scope, the thread has the latest changes

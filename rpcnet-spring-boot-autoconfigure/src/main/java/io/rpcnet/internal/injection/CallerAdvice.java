@@ -31,12 +31,13 @@ record CallerAdvice(ClientHandler client) implements MethodInterceptor {
 		if (method == null) {
 			return invocation.proceed();
 		}
-		if (method.contractMethod().result().style() != ResultStyle.FUTURE) {
+		ResultStyle style = method.contractMethod().result().style();
+		if (style.isReactive()) {
 			return resolvingCaller(invocation.proceed(), method, invocation.getArguments());
 		}
 		ThreadCallerAdvice.remember(invocation, method);
 		Object result = invocation.proceed();
-		return (result instanceof CompletionStage<?> stage)
+		return (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage)
 				? ContextualFuture.ofAdvice(stage.toCompletableFuture(), method.tracer()) : result;
 	}
 

@@ -9,13 +9,12 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
- * The innermost advice of a typed client. For a method that returns a future, outer
- * advice may proceed on another thread, as a retry or a bulkhead does. If that thread has
- * no caller, this gives it the last known caller of the invocation. In explicit mode, it
+ * The innermost advice of a typed client. For a blocking or future method, outer advice
+ * may proceed on another thread, as a retry or a bulkhead does. If that thread has no
+ * caller, this gives it the last known caller of the invocation. In explicit mode, it
  * only warns.
  */
 record ThreadCallerAdvice(ClientHandler client) implements MethodInterceptor {
@@ -32,7 +31,7 @@ record ThreadCallerAdvice(ClientHandler client) implements MethodInterceptor {
 	}
 
 	private static boolean dependsOnThread(ClientMethod method, MethodInvocation invocation) {
-		return method.contractMethod().result().style() == ResultStyle.FUTURE && method.sendsCaller()
+		return !method.contractMethod().result().style().isReactive() && method.sendsCaller()
 				&& !(method.callers().isExplicit() && method.namesCaller(invocation.getArguments()));
 	}
 

@@ -53,6 +53,7 @@ import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 import reactor.util.retry.Retry;
 
 import io.rpcnet.NodesExtension;
@@ -140,6 +141,7 @@ class OutgoingCallerTests {
 	@AfterEach
 	void disablePropagation() {
 		Hooks.disableAutomaticContextPropagation();
+		ContextRegistry.getInstance().removeThreadLocalAccessor("tenant");
 	}
 
 	@AfterAll
@@ -148,8 +150,12 @@ class OutgoingCallerTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "false, 0", "false, 4", "true, 0", "true, 4" })
-	void capturedCallerAppliesToEachStyleOnAnotherUsersThread(boolean explicit, int failing) {
+	@CsvSource({ "false, 0, false", "false, 4, false", "true, 0, false", "true, 4, false", "false, 4, true",
+			"true, 4, true" })
+	void capturedCallerAppliesToEachStyleOnAnotherUsersThread(boolean explicit, int failing, boolean ownAccessor) {
+		if (ownAccessor) {
+			registerOwnAccessor();
+		}
 		Styles client = explicit ? app.explicit : app.accounts;
 		Map.of(ADA, as("ada", RpcContext::capture), NOBODY, RpcContext.capture()).forEach((expected, caller) -> {
 			failures.set(failing);
@@ -173,6 +179,22 @@ class OutgoingCallerTests {
 		assertThat(inHandler("ada",
 				(ada) -> onNewThread(() -> as("bob", () -> app.accounts.mono().contextWrite(ada::putInto).block()))))
 			.isEqualTo(ADA);
+	}
+
+	@Test
+	void tenantThatIsWrittenForTheApplicationsAccessorIsSent() {
+		registerOwnAccessor();
+		Supplier<String> call = () -> app.accounts.mono().contextWrite(Context.of("tenant", "shared")).block();
+		assertThat(List.of(as("ada", call), inHandler("ada", (ada) -> call.get()))).containsOnly("ada of shared");
+		RpcContext ada = as("ada", RpcContext::capture);
+		assertThat(app.accounts.mono().contextWrite(ada::putInto).contextWrite(Context.of("tenant", "bob-ltd")).block())
+			.isEqualTo(ADA);
+	}
+
+	@Test
+	void adviceThatMovesABlockingCallKeepsEachCaller() {
+		assertThat(List.of(as("ada", app.retried::isolated), as("bob", app.retried::isolated), app.retried.isolated()))
+			.containsExactly(ADA, BOB, NOBODY);
 	}
 
 	@Test
@@ -488,6 +510,10 @@ class OutgoingCallerTests {
 		assertThat(shared.collectList().block()).containsOnly(NOBODY);
 	}
 
+	private static void registerOwnAccessor() {
+		ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", tenant);
+	}
+
 	private static CompletableFuture<String> pendingAdvisedFuture() {
 		CompletableFuture<String> advised = app.retried.repeated();
 		advised.join();
@@ -555,6 +581,8 @@ class OutgoingCallerTests {
 
 		Mono<String> plain();
 
+		String isolated();
+
 		Mono<String> declaring() throws Rejected;
 
 		Flux<String> items() throws Rejected;
@@ -621,6 +649,11 @@ class OutgoingCallerTests {
 		@Override
 		public Mono<String> plain() {
 			return Mono.just(blocking(null));
+		}
+
+		@Override
+		public String isolated() {
+			return blocking(null);
 		}
 
 		@Override
@@ -710,8 +743,18 @@ class OutgoingCallerTests {
 			MethodInterceptor retry = (invocation) -> CompletableFuture.completedFuture(invocation)
 				.thenComposeAsync(Application::attempt)
 				.exceptionallyCompose((failure) -> onNewThread(() -> attempt(invocation)));
-			NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(retry);
-			advisor.setMappedName("repeated");
+			return advise("repeated", retry);
+		}
+
+		@Bean
+		@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+		static Advisor bulkhead() {
+			return advise("isolated", (invocation) -> onNewThread(() -> attempt(invocation)).join());
+		}
+
+		private static Advisor advise(String method, MethodInterceptor advice) {
+			NameMatchMethodPointcutAdvisor advisor = new NameMatchMethodPointcutAdvisor(advice);
+			advisor.setMappedName(method);
 			advisor.setClassFilter((type) -> type != Service.class);
 			return advisor;
 		}
@@ -720,7 +763,9 @@ class OutgoingCallerTests {
 		@SuppressWarnings("unchecked")
 		private static CompletableFuture<String> attempt(MethodInvocation invocation) {
 			try {
-				return (CompletableFuture<String>) ((ProxyMethodInvocation) invocation).invocableClone().proceed();
+				Object result = ((ProxyMethodInvocation) invocation).invocableClone().proceed();
+				return (result instanceof String text) ? CompletableFuture.completedFuture(text)
+						: (CompletableFuture<String>) result;
 			}
 			catch (Throwable ex) {
 				return CompletableFuture.failedFuture(ex);

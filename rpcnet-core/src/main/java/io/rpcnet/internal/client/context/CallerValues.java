@@ -158,7 +158,10 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 		RpcContext handled = this.caller.handled();
 		IncomingCall call = (handled != null) ? InternalRpcContext.call(handled) : null;
 		if (call == null) {
-			return (context != null) ? ThreadLocals.of(InternalRpcContext.values(context)) : Context.empty();
+			// Adding the call-local values later also adds the application's entries for
+			// them
+			return (context != null) ? ThreadLocals.of(InternalRpcContext.values(context)).delete(RpcCallLocal.class)
+					: Context.empty();
 		}
 		try (RpcContext.Scope scope = call.enterQuietly()) {
 			return ThreadLocals.captureRegistered();
