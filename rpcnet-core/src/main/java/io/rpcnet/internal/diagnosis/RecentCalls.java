@@ -204,7 +204,7 @@ public final class RecentCalls implements CallMonitor {
 				waits.stream().filter((wait) -> wait.route().equals(NO_HANDLER)).toList(),
 				report(methods(now).flatMap((method) -> method.nested(now)), now), busy, pileUps,
 				methods(now).flatMap((method) -> method.refused(now).stream()).toList(), overloaded(now),
-				cancelledTimeouts(now), latestMillis,
+				cancelledTimeouts(now), openStreams(now), latestMillis,
 				methods(now).flatMap((method) -> method.trend(now).stream()).toList(), earlierFailures(detailed, now),
 				this.lateFailures.values(now).map((counts) -> counts.report(detailed, now)).toList(),
 				(detailed && !quiet) ? this.busy.others().report(now) : List.of(),
@@ -224,6 +224,12 @@ public final class RecentCalls implements CallMonitor {
 		return methods(now).filter((method) -> method.cancelledTimeouts.sum() > 0)
 			.collect(Collectors.toMap((method) -> method.counts.route, (method) -> method.cancelledTimeouts.sum(),
 					Long::sum));
+	}
+
+	private Map<String, Long> openStreams(int now) {
+		return methods(now).filter((method) -> method.counts.side == Side.SERVER && method.openStreams.sum() > 0)
+			.collect(
+					Collectors.toMap((method) -> method.counts.route, (method) -> method.openStreams.sum(), Long::sum));
 	}
 
 	private Map<String, Long> latestMillis(int now) {
@@ -277,6 +283,8 @@ public final class RecentCalls implements CallMonitor {
 		private final LongAdder arrived = new LongAdder();
 
 		private final LongAdder cancelledTimeouts = new LongAdder();
+
+		private final LongAdder openStreams = new LongAdder();
 
 		private final Progress progress;
 
@@ -420,6 +428,9 @@ public final class RecentCalls implements CallMonitor {
 			if (this.progress != null) {
 				this.progress.begun(now());
 			}
+			else if (this.declared != null) {
+				this.declared.openStreams.increment();
+			}
 		}
 
 		private void countArrival() {
@@ -455,6 +466,9 @@ public final class RecentCalls implements CallMonitor {
 			long millis = TimeUnit.NANOSECONDS.toMillis(end) - TimeUnit.NANOSECONDS.toMillis(call.started());
 			if (this.progress != null) {
 				this.progress.ended(failure == null || Refusals.include(failure), millis, now);
+			}
+			else if (this.declared != null) {
+				this.declared.openStreams.decrement();
 			}
 			if (failure == null) {
 				succeeded(call, this.timed ? millis : 0, now);

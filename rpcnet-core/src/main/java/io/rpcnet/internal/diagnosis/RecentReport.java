@@ -30,6 +30,7 @@ import io.rpcnet.internal.call.CallFailure;
  * and have no limit
  * @param cancelledTimeouts by route, the incoming calls since startup that were cancelled
  * at their deadline. They are timeouts here, but cancellations in the metrics
+ * @param openStreams by route, the incoming streams that have not ended
  * @param latestMillis by route, the mean duration of the incoming calls of the last ten
  * seconds
  * @param trends what is usual for each served method
@@ -46,8 +47,8 @@ import io.rpcnet.internal.call.CallFailure;
 public record RecentReport(long millis, List<Calls> methods, List<Calls> callers, List<Calls> peers,
 		List<Failure> failures, List<Wait> waits, List<Wait> callbacks, List<Calls> nested, List<Busy> busy,
 		List<PileUp> pileUps, List<Refused> refused, List<String> overloaded, Map<String, Long> cancelledTimeouts,
-		Map<String, Long> latestMillis, List<Trend> trends, List<Failure> earlier, List<Failure> late,
-		List<Threads> threads, List<UnknownConstant> unknownConstants, Heap heap, boolean truncated,
+		Map<String, Long> openStreams, Map<String, Long> latestMillis, List<Trend> trends, List<Failure> earlier,
+		List<Failure> late, List<Threads> threads, List<UnknownConstant> unknownConstants, Heap heap, boolean truncated,
 		boolean callersTruncated, boolean detailed) {
 
 	/** The name of the components that need the {@code rpcnet:messages} permission. */

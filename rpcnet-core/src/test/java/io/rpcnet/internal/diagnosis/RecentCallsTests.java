@@ -198,6 +198,16 @@ class RecentCallsTests {
 		assertThat(this.calls.report(false).pileUps()).isEmpty();
 	}
 
+	@Test
+	void streamsAreReportedWhileTheyAreOpen() {
+		MethodMonitor method = this.calls.monitor(Side.SERVER, "Stock", "count", Interaction.REQUEST_STREAM);
+		method.begun();
+		pass(600);
+		assertThat(this.calls.report(false).openStreams()).containsOnlyKeys("Stock.count").containsValue(1L);
+		method.ended(new Call("", this.nanos), RpcStatus.CANCELLED, 0);
+		assertThat(this.calls.report(false).openStreams()).isEmpty();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "0, 0", "1, 1", "5, 0" })
 	void refusalsAreReportedIfTheyHaveReplacedNearlyAllSuccesses(int successes, int reported) {

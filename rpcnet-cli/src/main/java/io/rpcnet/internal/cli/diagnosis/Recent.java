@@ -16,8 +16,8 @@ import io.rpcnet.cli.json.Json;
  */
 record Recent(boolean present, long millis, List<Calls> methods, List<Calls> callers, List<Calls> peers,
 		List<Wait> waits, List<Wait> callbacks, List<Calls> nested, List<Busy> busy, List<PileUp> pileUps,
-		List<Refused> refused, List<String> overloaded, Map<String, Long> latestMillis, List<Trend> trends,
-		List<Threads> threads, List<UnknownConstant> unknownConstants, Heap heap, boolean truncated,
+		List<Refused> refused, List<String> overloaded, Map<String, Long> openStreams, Map<String, Long> latestMillis,
+		List<Trend> trends, List<Threads> threads, List<UnknownConstant> unknownConstants, Heap heap, boolean truncated,
 		boolean callersTruncated, boolean withholdsDetails) {
 
 	static Recent read(Json json) {
@@ -26,10 +26,10 @@ record Recent(boolean present, long millis, List<Calls> methods, List<Calls> cal
 				Lists.read(json, "waits", Wait::read), Lists.read(json, "callbacks", Wait::read),
 				Lists.read(json, "nested", Calls::read), Lists.read(json, "busy", Busy::read),
 				Lists.read(json, "pileUps", PileUp::read), Lists.read(json, "refused", Refused::read),
-				Lists.read(json, "overloaded", Json::text), numbers(json.at("latestMillis")),
-				Lists.read(json, "trends", Trend::read), Lists.read(json, "threads", Threads::read),
-				Lists.read(json, "unknownConstants", UnknownConstant::read), Heap.read(json.at("heap")),
-				json.at("truncated").isTrue(), json.at("callersTruncated").isTrue(),
+				Lists.read(json, "overloaded", Json::text), numbers(json.at("openStreams")),
+				numbers(json.at("latestMillis")), Lists.read(json, "trends", Trend::read),
+				Lists.read(json, "threads", Threads::read), Lists.read(json, "unknownConstants", UnknownConstant::read),
+				Heap.read(json.at("heap")), json.at("truncated").isTrue(), json.at("callersTruncated").isTrue(),
 				json.text("detailed").equals("false"));
 	}
 

@@ -63,10 +63,33 @@ record Surroundings(List<Report> nodes, String route) {
 			.max(Comparator.comparingInt(List::size))
 			.ifPresent(lines::addAll);
 		if (lines.isEmpty() && blocked && running.stream().anyMatch(Recent.Busy::isLongOverdue)
-				&& Lists.group(places, Recent.Place::awaited).size() == 1) {
-			lines.add(
-					"No other busy thread was found: the handlers wait for a leaked resource, such as a connection that is never closed, or for another process or a lost task");
+				&& Lists.group(places, Recent.Place::awaited).size() == 1 && !isOverloaded()) {
+			lines.addAll(unseenHolders(places));
 		}
+		return lines;
+	}
+
+	// The few handlers that hold the resource are then rarely among the samples
+	private boolean isOverloaded() {
+		return this.nodes.stream().anyMatch((node) -> !node.recent.overloaded().isEmpty());
+	}
+
+	/** Describe what can hold a resource without a thread that a node finds. */
+	private List<String> unseenHolders(List<Recent.Place> places) {
+		List<String> lines = new ArrayList<>();
+		if (places.stream().filter(Recent.Place::waitsForPool).map(Recent.Place::frames).distinct().count() > 1) {
+			lines.add(
+					"%s waits for the pool in several places: its handlers may hold one connection while they wait for another, as in a nested transaction"
+						.formatted(this.route));
+		}
+		Seen.all(this.nodes, (node) -> List.copyOf(node.recent.openStreams().entrySet()))
+			.stream()
+			.max(Comparator.comparingLong((seen) -> seen.entry().getValue()))
+			.ifPresent((seen) -> lines.add("Also open on %s: %s of %s, which may hold the resource"
+				.formatted(seen.label(), Lists.count(seen.entry().getValue(), "stream"), seen.entry().getKey())));
+		lines.add(
+				"No other busy platform thread was found. The cause can be a leaked resource, such as an unclosed connection, "
+						+ "a job on a virtual thread, which cannot be inspected, another process or a lost task");
 		return lines;
 	}
 

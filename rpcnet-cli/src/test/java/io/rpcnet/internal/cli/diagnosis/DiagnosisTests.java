@@ -216,6 +216,9 @@ class DiagnosisTests {
 					EXCEPTION | 'busy': [{'route': 'a.export', 'count': 5, 'millis': 9000, 'places': [{'detail': 'Ftp.put'}]}] | 5 handlers of a.export, the oldest in Ftp.put
 					TIMEOUT | 'busy': [{'route': 'a.m', 'overdue': 3, 'millis': 20000, 'places': [{'blocked': true}]}] | a leaked resource
 					TIMEOUT | 'busy': [{'route': 'a.m', 'overdue': 3, 'millis': 20000, 'places': [{'blocked': true, 'detail': 'Pool.get from A.m'}]}, {'route': 'a.n', 'millis': 9000, 'places': [{'blocked': true, 'detail': 'Pool.get from A.n'}]}] | a leaked resource
+					TIMEOUT | 'busy': [{'route': 'a.m', 'overdue': 3, 'millis': 20000, 'places': [{'blocked': true}]}] | a job on a virtual thread
+					TIMEOUT | 'busy': [{'route': 'a.m', 'overdue': 3, 'millis': 20000, 'places': [{'blocked': true, 'detail': 'Pool.get from A.m'}, {'blocked': true, 'detail': 'Pool.get from Audit.add'}]}] | as in a nested transaction
+					TIMEOUT | 'busy': [{'route': 'a.m', 'overdue': 3, 'millis': 20000, 'places': [{'blocked': true}]}], 'openStreams': {'a.export': 4} | 4 streams of a.export
 					TIMEOUT | 'trends': [{'route': 'a.m', 'usualPerMinute': 600, 'perMinute': 1800}] | have risen from 10/s to 30/s
 					TIMEOUT | 'heap': {'maxBytes': 1}, 'methods': [{'side': 'server', 'route': 'a.m', 'inFlight': 4}] | 4 calls wait without a thread
 					TIMEOUT | 'waits': [{'route': 'a.m', 'count': 3, 'running': true, 'detail': 'Pattern.matches'}] | Running in Pattern.matches
@@ -226,6 +229,13 @@ class DiagnosisTests {
 	void evidenceOfTheNodeIsShown(String reason, String fields, String text) {
 		assertThat(of(with(node("a", served("a", reason, LATE, 2000)), fields)).lines())
 			.anyMatch((line) -> line.startsWith(" ") && line.contains(text));
+	}
+
+	@Test
+	void overloadedMethodIsNoSuspectOfALeak() {
+		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000)),
+				"'overloaded': ['a.m'], 'busy': [{'route': 'a.m', 'overdue': 3, 'millis': 20000, 'places': [{'blocked': true}]}]"))
+			.lines()).anyMatch((line) -> line.contains("queue inside")).noneMatch((line) -> line.contains("leak"));
 	}
 
 	@ParameterizedTest
