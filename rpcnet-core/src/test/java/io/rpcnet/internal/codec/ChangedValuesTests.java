@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec;
 
+import java.io.Serializable;
 import java.lang.reflect.Type;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentMap;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import com.fasterxml.jackson.annotation.JsonFormat;
@@ -26,6 +28,9 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ResolvableType;
 import org.springframework.util.ObjectUtils;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
@@ -134,6 +139,42 @@ class ChangedValuesTests {
 		});
 	}
 
+	@Test
+	void uuidThatIsReadUntypedIsReportedOnce(CapturedOutput output) {
+		UUID id = new UUID(1, 2);
+		Holder<UUID> holder = new Holder<>(id);
+		Map<Type, Object> places = Map.of(Object.class, new Holder<>(List.of(holder, holder)), JsonNode.class, holder,
+				ObjectNode.class, holder, ArrayNode.class, List.of(holder), Open.class, holder,
+				generic(Map.class, String.class, Object.class), holder, generic(Holder.class, JsonNode.class), holder,
+				generic(Holder.class, Serializable.class), holder);
+		places.forEach((place, value) -> {
+			int start = output.length();
+			receive(place, value);
+			assertThat(output.toString().substring(start)).as("%s", place)
+				.containsOnlyOnce("/value', where this side declares an untyped value");
+		});
+	}
+
+	@Test
+	void declaredBytesAndUntypedBytesOfAnotherLengthAreNotReported(CapturedOutput output) {
+		receive(generic(Holder.class, UUID.class), new Holder<>(new UUID(1, 2)));
+		receive(generic(Holder.class, byte[].class), new Holder<>(new byte[16]));
+		receive(Object.class, new Holder<>(new byte[15]));
+		assertThat(output).doesNotContain("16 bytes");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "{}", "{\"value\":null}", "{\"value\":[1,{\"a\":null}]}" })
+	void treeIsTheSameInBothFormats(String json) {
+		Type type = generic(Holder.class, JsonNode.class);
+		assertThat(Format.CBOR.decode(type, json)).isEqualTo(Format.JSON.decode(type, json));
+	}
+
+	private static void receive(Type type, Object value) {
+		PayloadNames names = new PayloadNames(Contract.of(Ids.class).methods().get(0), List.of(), true, null);
+		Format.cbor().with(names).value(type).decode(Unpooled.wrappedBuffer(Format.CBOR.bytes(value)));
+	}
+
 	private static Type generic(Class<?> type, Class<?>... arguments) {
 		return ResolvableType.forClassWithGenerics(type, arguments).getType();
 	}
@@ -151,6 +192,17 @@ class ChangedValuesTests {
 	}
 
 	record Holder<T>(T value) {
+	}
+
+	static class Open {
+
+		final Map<String, Object> rest = new HashMap<>();
+
+		@JsonAnySetter
+		void set(String name, Object value) {
+			this.rest.put(name, value);
+		}
+
 	}
 
 	record WithOrdinal(@JsonFormat(shape = JsonFormat.Shape.NUMBER) Plain value) {

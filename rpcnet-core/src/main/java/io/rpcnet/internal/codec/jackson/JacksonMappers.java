@@ -48,7 +48,7 @@ public final class JacksonMappers {
 		CBORMapper.Builder builder = CBORMapper.builder(factory)
 			.disable(CBORReadFeature.READ_UNDEFINED_AS_EMBEDDED_OBJECT);
 		PayloadModule payloads = new PayloadModule();
-		payloads.addSerializer(new LongTextSerializer()).addDeserializer(String.class, new BinaryAsText());
+		payloads.addSerializer(new LongTextSerializer());
 		return configured(builder, modules, payloads.setSerializerModifier(new UntypedObjects())).build();
 	}
 

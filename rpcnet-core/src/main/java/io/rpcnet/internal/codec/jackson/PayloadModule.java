@@ -48,6 +48,9 @@ public final class PayloadModule extends SimpleModule {
 		// Modifiers run in reverse order: this one wraps what EnumSetModifier returns
 		new OrderedCollections().addTo(context);
 		super.setupModule(context);
+		if (context.tokenStreamFactory().canHandleBinaryNatively()) {
+			new BinaryAsText().addTo(context);
+		}
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());
 		context.addSerializerModifier(new SubclassWarnings());
