@@ -4,9 +4,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.DatabindContext;
+import tools.jackson.databind.DeserializationConfig;
+import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
@@ -23,7 +26,8 @@ import tools.jackson.databind.jsontype.impl.TypeNameIdResolver;
 
 /**
  * Makes Jackson treat {@link SealedTypes sealed types} as if they had
- * {@code @JsonTypeInfo}, and use the {@link FullestConstructor fullest constructor}.
+ * {@code @JsonTypeInfo}, use the {@link FullestConstructor fullest constructor}, and
+ * report the {@link UnknownFields unknown fields} of every class.
  */
 final class SealedTypeIntrospector extends JacksonAnnotationIntrospector {
 
@@ -43,6 +47,16 @@ final class SealedTypeIntrospector extends JacksonAnnotationIntrospector {
 		JsonTypeInfo.Value info = super.findPolymorphicTypeInfo(config, annotated);
 		return (declared == null && info != null && info.getIdType() == JsonTypeInfo.Id.DEDUCTION) ? new Deduction()
 				: declared;
+	}
+
+	// With 'ignoreUnknown', Jackson calls no problem handler. The attribute is needed
+	// only if the application has made unknown fields fail
+	@Override
+	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
+		JsonIgnoreProperties.Value declared = super.findPropertyIgnoralByName(config, annotated);
+		return (config instanceof DeserializationConfig reading
+				&& !reading.isEnabled(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES))
+						? declared.withoutIgnoreUnknown() : declared;
 	}
 
 	@Override
