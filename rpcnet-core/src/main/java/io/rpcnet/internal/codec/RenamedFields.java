@@ -142,14 +142,11 @@ final class RenamedFields implements UnknownFields.Listener {
 		}
 		this.sample = null;
 		current.required().values().removeIf(List::isEmpty);
-		ContractMethod method = this.format.names().method();
-		if (method != null && !this.format.names().isBuiltIn() && !current.required().isEmpty()
-				&& data.readableBytes() <= MAX_BYTES) {
+		if (!this.format.names().isBuiltIn() && !current.required().isEmpty() && data.readableBytes() <= MAX_BYTES) {
 			Mono.just(ByteBufUtil.getBytes(data))
 				.publishOn(RpcScheduler.REQUESTS.get())
 				.map(this.format.mapper()::readTree)
-				.doOnNext((payload) -> current.required()
-					.forEach((field, required) -> check(method, payload, field, required)))
+				.doOnNext((payload) -> current.required().forEach((field, required) -> check(payload, field, required)))
 				// The call itself reports a malformed payload
 				.onErrorComplete()
 				.subscribe();
@@ -158,7 +155,7 @@ final class RenamedFields implements UnknownFields.Listener {
 
 	// Objects of other types may have a field with the same name, so all must lack the
 	// required one
-	private void check(ContractMethod method, JsonNode payload, Unknown field, List<List<String>> required) {
+	private void check(JsonNode payload, Unknown field, List<List<String>> required) {
 		List<JsonNode> objects = payload.findParents(field.name());
 		String missing = required.stream()
 			.filter((names) -> objects.stream().noneMatch((object) -> names.stream().anyMatch(object::has)))
@@ -169,12 +166,16 @@ final class RenamedFields implements UnknownFields.Listener {
 		}
 		String description = "the received %s lacks %s and has the unknown field '%s'"
 			.formatted(field.type().getSimpleName(), missing, field.name());
+		ContractMethod method = this.format.names().method();
 		if (this.warned.size() < MAX_FIELDS && this.warned.add(description)) {
 			logger.warn(
-					"In payloads of '{}', {}. If the field was renamed, its value is lost: restore the name, or add @JsonAlias on this side",
-					method.route(), Printable.text(description));
+					"In {}, {}. If the field was renamed, its value is lost: restore the name, or add @JsonAlias on this side",
+					(method != null) ? "payloads of '" + method.route() + "'" : "the details of an error",
+					Printable.text(description));
 		}
-		this.format.monitor(method).mismatched(description);
+		if (method != null) {
+			this.format.monitor(method).mismatched(description);
+		}
 	}
 
 	private record Unknown(Class<?> type, String name) {

@@ -53,6 +53,12 @@ class RenamedFieldsTests {
 		assertThat(failing.readValue("{\"amount\": 1, \"added\": 2}", Tolerant.class)).isEqualTo(new Tolerant(1));
 	}
 
+	@Test
+	void detailsOfAnErrorAreChecked(CapturedOutput output) {
+		new DetailsCodec(List.of()).read(Price.class, "{\"cents\": 1250}");
+		awaitWarning(output, "In the details of an error, the received Price lacks 'amount'");
+	}
+
 	private static Object receive(Format format, Class<?> type, String json) {
 		PayloadNames names = new PayloadNames(Contract.of(Shop.class).methods().get(0), List.of(), true, null);
 		return ((format == Format.CBOR) ? Format.cbor() : Format.json()).with(names)

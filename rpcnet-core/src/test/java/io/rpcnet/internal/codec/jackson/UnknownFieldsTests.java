@@ -22,7 +22,7 @@ class UnknownFieldsTests {
 	void unknownFieldIsNamedOnceAndIgnored(CapturedOutput output) {
 		ValueCodec codec = Format.cbor().value(Level.class);
 		for (int i = 0; i < 2; i++) {
-			assertThat(codec.decode(Format.CBOR.parse("{\"article\": \"tea\", \"pieces\": 5}")))
+			assertThat(codec.decode(Format.CBOR.parse("{\"article\": \"tea\", \"count\": 0, \"pieces\": 5}")))
 				.isEqualTo(new Level("tea", 0));
 		}
 		assertThat(output).containsOnlyOnce("'pieces'").contains("INFO", "$Level").doesNotContain("'article'");
@@ -32,7 +32,7 @@ class UnknownFieldsTests {
 	void namesFromOutsideAreFewAndPrintable(CapturedOutput output) {
 		ValueCodec codec = Format.cbor().value(Level.class);
 		for (int i = 0; i < 200; i++) {
-			codec.decode(Format.CBOR.parse("{\"line\\n%d\": 5}".formatted(i)));
+			codec.decode(Format.CBOR.parse("{\"count\": 0, \"line\\n%d\": 5}".formatted(i)));
 		}
 		assertThat(output.toString().split("does not declare")).hasSizeBetween(10, 100);
 		assertThat(output).contains("line\\n1").doesNotContain("line\n1");
