@@ -73,6 +73,12 @@ class ChangedValuesTests {
 		assertThat(output).contains("'NEW'").doesNotContain("'inner'");
 	}
 
+	@Test
+	void blankConstantIsReportedAndHidesNoOther(CapturedOutput output) {
+		Format.cbor().value(Plain[].class).decode(Format.CBOR.parse("[\"\", \"\", \"NEW\"]"));
+		assertThat(output).containsOnlyOnce("the received value ''").containsOnlyOnce("the received value 'NEW'");
+	}
+
 	private static void assertReported(Class<?> type, CapturedOutput output, Map<Type, String> places) {
 		for (Format format : Format.values()) {
 			places.forEach((place, json) -> {

@@ -56,6 +56,9 @@ public final class UnknownConstants {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
+	// A blank string often means "none", and must not use up the warning about a constant
+	private final AtomicBoolean warnedOfBlank = new AtomicBoolean();
+
 	private volatile long due = System.nanoTime();
 
 	UnknownConstants(DeserializationConfig config, JavaType type) {
@@ -116,7 +119,7 @@ public final class UnknownConstants {
 			this.due = System.nanoTime() + INTERVAL;
 			listener.unknownConstant(this.type);
 		}
-		if (!text.isBlank() && this.warned.compareAndSet(false, true)) {
+		if ((text.isBlank() ? this.warnedOfBlank : this.warned).compareAndSet(false, true)) {
 			logger.warn("The enum {} has no constant for the received value '{}', which is read as {}. "
 					+ "Add the constant on this side, or add @JsonAlias if its name or its toString() has changed",
 					this.type.getName(), Printable.text(StringUtils.truncate(text, LONGEST_TEXT)),
