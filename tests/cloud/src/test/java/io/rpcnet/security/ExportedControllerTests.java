@@ -28,6 +28,13 @@ class ExportedControllerTests {
 	}
 
 	@Test
+	void serviceBehindAFilterChainNeedsARuleAtLevelTwo() {
+		assertThatNoException().isThrownBy(() -> start(OrderService.class));
+		assertThatRuntimeException().isThrownBy(() -> start(OrderService.class, "--rpcnet.warnings.fail-level=2"))
+			.withMessageContainingAll("@PreAuthorize of a controller", "[bypassed-filter-chain:Orders]");
+	}
+
+	@Test
 	void preAuthorizeOnEachMethodReplacesARule() {
 		assertThatNoException().isThrownBy(() -> start(SecuredShop.class));
 	}
@@ -93,6 +100,17 @@ class ExportedControllerTests {
 	@RestController
 	@EnableMethodSecurity
 	static class SecuredShop extends AnnotatedShop {
+
+	}
+
+	@RpcService
+	@EnableAutoConfiguration
+	static class OrderService implements Orders {
+
+		@Override
+		public int count() {
+			return 1;
+		}
 
 	}
 

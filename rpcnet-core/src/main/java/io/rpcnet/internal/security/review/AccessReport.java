@@ -1,5 +1,6 @@
 package io.rpcnet.internal.security.review;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -133,16 +134,29 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		if (this.httpTokenChecks == null) {
 			return;
 		}
-		List<String> open = services.stream()
-			.filter((service) -> AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)
-					&& decided.count(service.contract()) == 0 && !this.methodSecurity.authorizesAll(service))
-			.map((service) -> service.contract().name())
-			.toList();
-		if (!open.isEmpty() && this.settings.defaultRule() == null) {
+		List<String> controllers = new ArrayList<>();
+		for (ExportedContract service : services) {
+			if (this.settings.defaultRule() != null || decided.count(service.contract()) > 0
+					|| this.methodSecurity.authorizesAll(service)) {
+				continue;
+			}
+			String name = service.contract().name();
+			if (AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)) {
+				controllers.add(name);
+			}
+			else {
+				StartupWarning.BYPASSED_FILTER_CHAIN.atLevel(2)
+					.reportFor(name, logger,
+							"RPC calls to '{}' have no access rule, and bypass the security filter chain and any @PreAuthorize of a controller that calls the service. "
+									+ "Repeat each role or authority on the service with @RequiresPermission or @PreAuthorize, or set 'rpcnet.security.default-rule'",
+							name);
+			}
+		}
+		if (!controllers.isEmpty()) {
 			StartupWarning.BYPASSED_FILTER_CHAIN.report(logger,
 					"RPC calls to the controllers of {} bypass the security filter chain, and have no access rule. Without a token, their user is the name in the caller's certificate, also for auditing. "
 							+ "Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
-					open);
+					controllers);
 		}
 		if ((tokens == null || tokens.equals(TokenDecoders.DEVELOPMENT)) && this.opaqueTokens) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,
