@@ -2,10 +2,16 @@ package io.rpcnet.internal.migration;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Date;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -15,6 +21,7 @@ import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedMethod;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.contract.ContractMethod;
 
@@ -30,6 +37,18 @@ final class ParameterFeatures {
 
 	private static final List<String> HEADERS = List.of("org.springframework.web.bind.annotation.RequestHeader",
 			"org.springframework.web.bind.annotation.CookieValue");
+
+	private static final String BODY = "org.springframework.web.bind.annotation.RequestBody";
+
+	/** The annotations that bind a parameter by its name. */
+	private static final List<String> NAMED = Stream
+		.concat(HEADERS.stream(), Stream.of(QUERY, PATH, "org.springframework.web.bind.annotation.RequestPart",
+				"org.springframework.web.bind.annotation.MatrixVariable"))
+		.toList();
+
+	/** The types that cannot contain a path. */
+	private static final List<Class<?>> WITHOUT_PATHS = List.of(Number.class, Boolean.class, Enum.class, UUID.class,
+			Temporal.class, Date.class);
 
 	private ParameterFeatures() {
 	}
@@ -90,11 +109,99 @@ final class ParameterFeatures {
 	}
 
 	static Stream<Difference> of(ExportedController controller) {
-		return Stream.concat(order(controller),
-				controller.handlers()
-					.flatMap((handler) -> Stream.of(new AnnotatedMethod(handler).getMethodParameters()))
-					.flatMap((parameter) -> Stream.concat(received(controller.scope(), parameter),
-							commas(controller.scope(), parameter))));
+		return Stream
+			.of(order(controller),
+					controller.contract().methods().stream().flatMap((method) -> names(controller, method)),
+					parameters(controller).flatMap((parameter) -> Stream.concat(received(controller.scope(), parameter),
+							commas(controller.scope(), parameter))),
+					unfiltered(controller, "nulls", ParameterFeatures::mayContainNull,
+							"null elements or values, which HTTP clients omit,"),
+					unfiltered(controller, "paths", ParameterFeatures::mayContainPath,
+							"'/' and '..', which HTTP servers can reject in a path variable,"),
+					unfiltered(controller, "bodies", ParameterFeatures::mayBeEmptyBody,
+							"an empty body, which HTTP rejects,"))
+			.flatMap(Function.identity());
+	}
+
+	private static Stream<MethodParameter> parameters(ExportedController controller) {
+		return controller.handlers().flatMap(ParameterFeatures::parameters);
+	}
+
+	private static Stream<MethodParameter> parameters(Method method) {
+		return Stream.of(new AnnotatedMethod(method).getMethodParameters());
+	}
+
+	private static Stream<Difference> names(ExportedController controller, ContractMethod method) {
+		List<String> sent = parameters(method.javaMethod()).map(ParameterFeatures::httpName).toList();
+		List<String> bound = parameters(method.handler(controller.type())).map(ParameterFeatures::httpName).toList();
+		List<String> changes = new ArrayList<>();
+		for (int i = 0; i < sent.size(); i++) {
+			if (!sent.get(i).isEmpty() && !bound.get(i).isEmpty() && !sent.get(i).equals(bound.get(i))) {
+				changes.add("'%s' as '%s'".formatted(sent.get(i), bound.get(i)));
+			}
+		}
+		return changes.isEmpty() ? Stream.empty() : Stream
+			.of(new Difference(controller.scope(), method.name() + ".names",
+					"Over RPC, the handler of '%s' receives %s".formatted(method.name(), String.join(", ", changes)),
+					Replacement.POSITION));
+	}
+
+	/** Return the name of a parameter in a request, or an empty string if it has none. */
+	private static String httpName(MethodParameter parameter) {
+		Parameter declared = parameter.getParameter();
+		// An unnamed map receives all values
+		String implicit = (declared.isNamePresent() && !Map.class.isAssignableFrom(declared.getType()))
+				? declared.getName() : "";
+		return annotations(parameter).stream()
+			.filter((annotation) -> NAMED.contains(annotation.getType().getName()))
+			.map((annotation) -> annotation.getString("name"))
+			.findFirst()
+			.map((name) -> name.isEmpty() ? implicit : name)
+			.orElse("");
+	}
+
+	// Such parameters are common, so one item lists all those of a contract
+	private static Stream<Difference> unfiltered(ExportedController controller, String key,
+			Predicate<MethodParameter> affected, String values) {
+		String places = parameters(controller).filter(affected)
+			.map((parameter) -> "%s(%s)".formatted(parameter.getExecutable().getName(),
+					parameter.getParameter().getName()))
+			.sorted()
+			.collect(Collectors.joining(", "));
+		return places.isEmpty() ? Stream.empty() : Stream.of(new Difference(controller.scope(), key,
+				"RPC calls can pass %s to %s".formatted(values, places), Replacement.VALIDATION));
+	}
+
+	private static boolean mayContainNull(MethodParameter parameter) {
+		Class<?> type = valueType(ResolvableType.forMethodParameter(parameter)).toClass();
+		return (Map.class.isAssignableFrom(type) || (isList(type) && !elementType(parameter).isPrimitive()))
+				&& NAMED.stream().anyMatch(annotations(parameter)::isPresent);
+	}
+
+	private static boolean mayContainPath(MethodParameter parameter) {
+		Class<?> element = elementType(parameter);
+		return annotations(parameter).isPresent(PATH)
+				&& WITHOUT_PATHS.stream().noneMatch((type) -> ClassUtils.isAssignable(type, element));
+	}
+
+	private static boolean mayBeEmptyBody(MethodParameter parameter) {
+		MergedAnnotation<?> body = annotations(parameter).get(BODY);
+		Class<?> type = parameter.getParameterType();
+		return (type == String.class || type == byte[].class) && body.isPresent() && body.getBoolean("required")
+				&& !parameter.isOptional();
+	}
+
+	/** Return the type of the elements of a list, or else that of the value. */
+	private static Class<?> elementType(MethodParameter parameter) {
+		ResolvableType type = valueType(ResolvableType.forMethodParameter(parameter));
+		if (!isList(type.toClass())) {
+			return type.toClass();
+		}
+		return (type.isArray() ? type.getComponentType() : type.asCollection().getGeneric()).toClass();
+	}
+
+	private static MergedAnnotations annotations(MethodParameter parameter) {
+		return MergedAnnotations.from(parameter.getParameterAnnotations());
 	}
 
 	private static Stream<Difference> order(ExportedController controller) {
@@ -124,7 +231,7 @@ final class ParameterFeatures {
 	}
 
 	private static Stream<Difference> received(String scope, MethodParameter parameter) {
-		MergedAnnotation<?> query = MergedAnnotations.from(parameter.getParameterAnnotations()).get(QUERY);
+		MergedAnnotation<?> query = annotations(parameter).get(QUERY);
 		if (!query.isPresent() || (query.getBoolean("required") && !parameter.isOptional() && !hasDefault(query))) {
 			return Stream.empty();
 		}
@@ -142,10 +249,9 @@ final class ParameterFeatures {
 
 	// A typed client can put a comma only into an element that is text
 	private static Stream<Difference> commas(String scope, MethodParameter parameter) {
-		MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
+		MergedAnnotations annotations = annotations(parameter);
 		ResolvableType type = valueType(ResolvableType.forMethodParameter(parameter));
-		ResolvableType element = type.isArray() ? type.getComponentType() : type.asCollection().getGeneric();
-		boolean split = isList(type.toClass()) && element.toClass().isAssignableFrom(String.class)
+		boolean split = isList(type.toClass()) && elementType(parameter).isAssignableFrom(String.class)
 				&& Stream.concat(Stream.of(QUERY, PATH), HEADERS.stream()).anyMatch(annotations::isPresent);
 		return split
 				? Stream.of(difference(scope, parameter.getParameter(), "commas",

@@ -77,6 +77,7 @@ class SeparateInterfacesTests {
 		this.nodes.webServer().start(BankController.class, "--rpcnet.server.handlers.enforce-request-parameters=true");
 		WarningItems.assertReported(output, JSON + """
 				Bank/parameters          for transfer.from, to.. RPC passes arguments by position
+				Bank/nulls               to find.ids., find.kinds., find.names.. Restrict
 				Bank/find.ids.empty      empty instead of absent
 				Bank/find.names.empty    empty instead of absent
 				Bank/find.names.commas   separate elements
