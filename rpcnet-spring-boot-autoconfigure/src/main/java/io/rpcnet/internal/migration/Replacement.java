@@ -54,6 +54,8 @@ enum Replacement {
 	RESULT("Change the result in the handler, or in an RpcServerInterceptor",
 			"ResponseBodyAdvice HandlerResultHandler addReturnValueHandlers"),
 
+	RESULT_VALIDATION("Validate the result in the handler", ""),
+
 	SERVER_ERRORS("Map the same exceptions with an RpcExceptionMapper", """
 			ExceptionHandler HandlerExceptionResolver WebExceptionHandler ErrorAttributes ErrorController
 			configureHandlerExceptionResolvers extendHandlerExceptionResolvers addErrorResponseInterceptors

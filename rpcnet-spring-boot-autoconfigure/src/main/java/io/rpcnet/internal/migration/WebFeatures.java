@@ -10,6 +10,7 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.PatternMatchUtils;
 import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.method.HandlerMethod;
 
 /**
  * Finds the beans, configurers and mappings that affect requests to controllers, in
@@ -34,6 +35,11 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 			"org.springframework.web.servlet.config.annotation.WebMvcConfigurationSupport",
 			"org.springframework.web.reactive.config.WebFluxConfigurationSupport");
 
+	/** The types that can add a valve or a similar filter to the web server. */
+	private static final Set<String> SERVER_PARTS = Set.of("org.springframework.boot.web.server.WebServerFactory",
+			"org.springframework.boot.web.server.WebServerFactoryCustomizer",
+			"org.springframework.boot.tomcat.TomcatContextCustomizer");
+
 	private static final Set<String> CONFIGURERS = Set.of(
 			"org.springframework.web.servlet.config.annotation.WebMvcConfigurer",
 			"org.springframework.web.reactive.config.WebFluxConfigurer");
@@ -53,7 +59,9 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 		Stream<Difference> registered = mvc ? new MvcFeatures(this.beans).of(this.controllers) : Stream.empty();
 		return Stream
 			.of(registered, mappings(), patterns(), this.controllers.stream().flatMap(WebFeatures::statuses),
-					new SecurityFilters(this.beans).find(), this.beans.stream().flatMap((bean) -> extension(bean, mvc)),
+					this.controllers.stream().flatMap(WebFeatures::results),
+					this.beans.stream().flatMap(WebFeatures::server), new SecurityFilters(this.beans).find(),
+					this.beans.stream().flatMap((bean) -> extension(bean, mvc)),
 					this.beans.stream().flatMap((bean) -> configurer(bean, mvc)))
 			.flatMap(Function.identity());
 	}
@@ -77,6 +85,19 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 					"the @ResponseStatus of '%s'".formatted(handler.getName()), Replacement.STATUS));
 	}
 
+	// Spring excludes a @Validated controller, whose proxy also validates for RPC calls
+	private static Stream<Difference> results(ExportedController controller) {
+		List<String> validated = controller.handlers()
+			.filter((handler) -> handler.getReturnType() != void.class && MappingFeatures.isMapped(handler)
+					&& new HandlerMethod(controller.bean(), handler).createWithValidateFlags()
+						.shouldValidateReturnValue())
+			.map(Method::getName)
+			.sorted()
+			.toList();
+		return validated.isEmpty() ? Stream.empty() : Stream.of(Difference.lost(controller.scope(), "results",
+				"the validation of the return values of " + validated, Replacement.RESULT_VALIDATION));
+	}
+
 	private static boolean respondsWithSuccess(Method handler, Class<?> type) {
 		ResponseStatus own = AnnotatedElementUtils.findMergedAnnotation(handler, ResponseStatus.class);
 		ResponseStatus status = (own != null) ? own
@@ -87,6 +108,14 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 	private static Stream<Difference> extension(BeanOrigin bean, boolean mvc) {
 		return bean.asExtension(Difference.APPLICATION,
 				(type) -> isExtensionPoint(type) && !(mvc && MvcFeatures.covers(type)), Replacement.SERVER_INTERCEPTOR);
+	}
+
+	// Spring Boot declares several of these beans for each kind of server
+	private static Stream<Difference> server(BeanOrigin bean) {
+		Method factory = bean.factory();
+		Class<?> origin = (factory != null) ? factory.getDeclaringClass() : bean.type();
+		return origin.getName().startsWith("org.springframework.") ? Stream.empty() : bean
+			.asExtension(Difference.APPLICATION, (type) -> SERVER_PARTS.contains(type.getName()), Replacement.FILTER);
 	}
 
 	private static boolean isExtensionPoint(Class<?> type) {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.migration;
 
+import jakarta.validation.constraints.NotBlank;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -14,8 +15,10 @@ import org.springframework.web.bind.annotation.RestController;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcService;
+import io.rpcnet.WarningItems;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for {@link ControllerReview} with JPA and the advice of Spring itself.
@@ -34,10 +37,30 @@ class TransactionalControllerReviewTests {
 		assertThatNoException().isThrownBy(() -> this.nodes.start(Shop.class));
 	}
 
+	@Test
+	void validationOfResultsWithoutAProxyIsReported() {
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(PlainShop.class))
+			.satisfies((failure) -> WarningItems.assertReported(failure.getMessage(),
+					"Greeter/results return values of .greet."));
+	}
+
 	public interface Greeter {
 
 		@PostMapping("/greet")
+		@NotBlank
 		String greet(String name);
+
+	}
+
+	@RpcService
+	@RestController
+	@EnableAutoConfiguration
+	static class PlainShop implements Greeter {
+
+		@Override
+		public String greet(String name) {
+			return name;
+		}
 
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
+import org.apache.catalina.valves.RemoteCIDRValve;
 import org.aspectj.lang.annotation.Aspect;
 import org.aspectj.lang.annotation.Before;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +16,8 @@ import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.WebServerFactoryCustomizer;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -93,6 +96,7 @@ class ControllerReviewTests {
 						application/byAnnotation.ExceptionHandler  RpcExceptionMapper
 						application/filter                         access rule
 						application/registered                     access rule
+						application/valves                         WebServerFactoryCustomizer.*access rule
 						application/errors                         RpcExceptionMapper
 						application/converter                      RpcMapperCustomizer
 						application/localeResolver                 LocaleContextHolder
@@ -359,6 +363,11 @@ class ControllerReviewTests {
 		@Bean
 		FilterRegistrationBean<Filter> registered() {
 			return new FilterRegistrationBean<>(filter());
+		}
+
+		@Bean
+		WebServerFactoryCustomizer<TomcatServletWebServerFactory> valves() {
+			return (factory) -> factory.addContextValves(new RemoteCIDRValve());
 		}
 
 		@Bean
