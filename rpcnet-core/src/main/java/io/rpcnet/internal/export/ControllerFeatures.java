@@ -24,6 +24,7 @@ import org.springframework.util.unit.DataSize;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.log.StartupWarnings;
 
 /**
  * Warns about features of controllers that a service uses, but that do not apply to RPC
@@ -138,9 +139,13 @@ public final class ControllerFeatures {
 			String name = type.getSimpleName();
 			StartupWarning warning = HEADERS.contains(name) ? StartupWarning.CALLER_CHOSEN_PARAMETER
 					: StartupWarning.CONTROLLER_FEATURE;
-			warning.reportFor(subject, logger, "{}{} has no effect on RPC calls at {}. {}",
-					type.isAnnotation() ? "@" : "The type ", name, String.join(", ", found),
-					ADVICE.getOrDefault(name, CHOSEN));
+			// Applications may list the id without the feature
+			if (StartupWarnings.current().ignores(warning, subject)) {
+				return;
+			}
+			warning.reportFor(HEADERS.contains(name) ? subject : subject + "/" + name, logger,
+					"{}{} has no effect on RPC calls at {}. {}", type.isAnnotation() ? "@" : "The type ", name,
+					String.join(", ", found), ADVICE.getOrDefault(name, CHOSEN));
 		});
 	}
 

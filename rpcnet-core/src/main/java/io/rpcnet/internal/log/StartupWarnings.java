@@ -132,17 +132,26 @@ public final class StartupWarnings {
 
 	/** Return the line to log, or null if it is ignored or has been logged before. */
 	private @Nullable String register(StartupWarning warning, int level, String subject, String message) {
-		String name = subject.isEmpty() ? warning.id() : warning.id() + ":" + subject;
-		String line = "%s [%s]".formatted(message, Printable.text(name));
-		if (this.properties.ignore()
-			.stream()
-			.anyMatch((ignored) -> ignored.equals(warning.id()) || PatternMatchUtils.simpleMatch(ignored, name))) {
+		String line = "%s [%s]".formatted(message, Printable.text(name(warning, subject)));
+		if (ignores(warning, subject)) {
 			return null;
 		}
 		if (this.properties.fail() && level <= this.properties.failLevel()) {
 			this.fatal.add(line);
 		}
 		return this.reported.add(line) ? line : null;
+	}
+
+	/** Return whether the application silences a warning about a subject. */
+	public boolean ignores(StartupWarning warning, String subject) {
+		String name = name(warning, subject);
+		return this.properties.ignore()
+			.stream()
+			.anyMatch((ignored) -> ignored.equals(warning.id()) || PatternMatchUtils.simpleMatch(ignored, name));
+	}
+
+	private static String name(StartupWarning warning, String subject) {
+		return subject.isEmpty() ? warning.id() : warning.id() + ":" + subject;
 	}
 
 	private static String list(String heading, Collection<String> lines) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.export;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.security.Principal;
+import java.util.List;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -18,6 +19,8 @@ import org.springframework.web.bind.annotation.RequestAttribute;
 import org.springframework.web.bind.annotation.RequestParam;
 
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.lifecycle.WarningProperties;
 import io.rpcnet.service.RpcExceptionMapper;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 
@@ -53,6 +56,25 @@ class ControllerFeaturesTests {
 	void acceptsExceptionHandlerBesideAMapper(CapturedOutput output) {
 		this.contextRunner.withBean(RpcExceptionMapper.class, () -> (failure) -> null)
 			.run((context) -> assertThat(output).contains("@InitBinder").doesNotContain("@ExceptionHandler"));
+	}
+
+	@Test
+	void ignoringOneFeatureKeepsTheOthers(CapturedOutput output) {
+		runIgnoring("controller-feature:Accounts/RequestAttribute");
+		assertThat(output).contains("[controller-feature:Accounts/AuthenticationPrincipal]")
+			.doesNotContain("@RequestAttribute");
+	}
+
+	@Test
+	void ignoringTheContractSilencesAllItsFeatures(CapturedOutput output) {
+		runIgnoring("controller-feature:Accounts");
+		assertThat(output).contains("@InitBinder").doesNotContain("[controller-feature:Accounts");
+	}
+
+	private void runIgnoring(String id) {
+		new StartupWarnings(new WarningProperties(List.of(id), false))
+			.run(() -> this.contextRunner.withPropertyValues("rpcnet.warnings.ignore=" + id)
+				.run((context) -> assertThat(context).hasNotFailed()));
 	}
 
 	@Retention(RetentionPolicy.RUNTIME)
