@@ -42,6 +42,8 @@ final class FormerMembership {
 
 	private final CompletableFuture<Void> left;
 
+	private final @Nullable String seedProblems;
+
 	private final Sinks.Empty<Void> closing = Sinks.empty();
 
 	private @Nullable GossipNetwork transport;
@@ -55,14 +57,22 @@ final class FormerMembership {
 	 * Create an instance, which opens nothing yet.
 	 * @param address the address to which the gossip listener was bound
 	 * @param left completes when that listener is closed
+	 * @param seedProblems the problem of each seed when membership stopped, or null if
+	 * there are no seeds
 	 */
-	FormerMembership(ContactPoints contacts, InetSocketAddress address, ClusterView view,
-			CompletableFuture<Void> left) {
+	FormerMembership(ContactPoints contacts, InetSocketAddress address, ClusterView view, CompletableFuture<Void> left,
+			@Nullable String seedProblems) {
 		this.settings = contacts.settings();
 		this.contacts = contacts;
 		this.address = address;
 		this.view = view;
 		this.left = left;
+		this.seedProblems = seedProblems;
+	}
+
+	/** Return why this node is alone, as {@link Joining#obstacle()} does. */
+	@Nullable String obstacle() {
+		return this.view.isAlone() ? this.seedProblems : null;
 	}
 
 	/** Return a lookup, which runs to its end even if its subscriber cancels. */

@@ -296,7 +296,11 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 	@Override
 	public @Nullable String obstacle() {
 		ScaleCubeEngine engine = this.engine;
-		return (engine != null && this.view.isAlone()) ? engine.joiner().describeSeeds() : this.earlyFailure;
+		if (engine != null) {
+			return this.view.isAlone() ? engine.joiner().describeSeeds() : null;
+		}
+		FormerMembership left = this.former;
+		return (left != null) ? left.obstacle() : this.earlyFailure;
 	}
 
 	/** Return why other nodes could not join through this one recently. */
@@ -357,7 +361,8 @@ public final class ScaleCubeMembership implements ClusterMembership, OwnNode, Ch
 		CompletableFuture<Void> left = new CompletableFuture<>();
 		synchronized (this) {
 			this.running = false;
-			this.former = new FormerMembership(this.contacts, engine.listener().bound(), this.view, left);
+			this.former = new FormerMembership(this.contacts, engine.listener().bound(), this.view, left,
+					engine.joiner().describeSeeds());
 			this.engine = null;
 			this.view.self(self().toBuilder().state(NodeState.DRAINING).build());
 		}

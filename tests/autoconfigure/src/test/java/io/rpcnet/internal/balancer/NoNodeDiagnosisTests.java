@@ -17,15 +17,21 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcBroadcast;
+import io.rpcnet.cluster.ClusterMembership;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -55,6 +61,26 @@ class NoNodeDiagnosisTests {
 	void whenNoSeedIsThereThenSaysWhatCameBack() throws Exception {
 		assertThat(failure(authority, "--rpcnet.cluster.seeds=127.0.0.1:" + freePort())).contains("has not joined",
 				"connection refused");
+	}
+
+	@Test
+	@Tag("slow")
+	void whenMembershipStopsBeforeTheJoinThenSaysThatTheNodeHasNotJoined() throws Exception {
+		try (ServerSocket slowSeed = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+				ConfigurableApplicationContext client = run(Client.class, authority,
+						"--rpcnet.cluster.seeds=127.0.0.1:" + slowSeed.getLocalPort(),
+						"--rpcnet.client.wait-for-worker=100ms")) {
+			((Lifecycle) client.getBean(ClusterMembership.class)).stop();
+			RpcException call = catchThrowableOfType(RpcException.class, () -> client.getBean(Order.class).place());
+			RpcException broadcast = catchThrowableOfType(RpcException.class,
+					() -> client.getBean(RpcBroadcast.class)
+						.call(Order.class, (order) -> Mono.fromSupplier(order::place))
+						.blockLast(SOON));
+			assertThat(List.of(call, broadcast)).allSatisfy((failure) -> {
+				assertThat(failure).hasMessageContainingAll("has not joined", "127.0.0.1:" + slowSeed.getLocalPort());
+				assertThat(failure.status()).isEqualTo(RpcStatus.UNAVAILABLE);
+			});
+		}
 	}
 
 	@Test
