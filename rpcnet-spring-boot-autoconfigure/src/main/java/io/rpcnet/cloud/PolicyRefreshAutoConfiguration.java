@@ -1,12 +1,17 @@
 package io.rpcnet.cloud;
 
+import java.util.List;
+
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -36,11 +41,19 @@ public final class PolicyRefreshAutoConfiguration {
 		return refreshing(runtime.policies());
 	}
 
-	// Until this event, a provider in the refresh scope still has its old properties
+	// A provider has its new properties after the rebinder has handled the first event,
+	// or, in the refresh scope, at the second one. The rebinder has the lowest
+	// precedence, so only a listener that is created after it also runs after it
 	@Bean
+	@Lazy(false)
 	@ConditionalOnBean(value = ClientRuntime.class, search = SearchStrategy.CURRENT)
-	ApplicationListener<RefreshScopeRefreshedEvent> rpcTokenRefresh(ClientRuntime runtime) {
-		return (refreshed) -> runtime.refreshTokens();
+	ApplicationListener<ApplicationEvent> rpcTokenRefresh(ObjectProvider<ClientRuntime> runtime,
+			List<ConfigurationPropertiesRebinder> createdFirst) {
+		return (event) -> {
+			if (event instanceof EnvironmentChangeEvent || event instanceof RefreshScopeRefreshedEvent) {
+				runtime.getObject().refreshTokens();
+			}
+		};
 	}
 
 	private static ApplicationListener<EnvironmentChangeEvent> refreshing(CallPolicies policies) {

@@ -3,6 +3,7 @@ package io.rpcnet.cloud;
 import java.nio.charset.StandardCharsets;
 import java.security.Principal;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -17,14 +18,21 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.core.env.Environment;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -160,6 +168,20 @@ class LateBeansTests {
 	void scopedProviderOfAContractLeavesThatOfTheApplication() {
 		start(List.of(RefreshedProvider.class, GeneralProvider.class), OF_LOGIN, "--account=ada");
 		assertThat(user()).isEqualTo("eve");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void refreshOfTheEnvironmentReplacesTheTokenAfterRebinding(boolean lazy) {
+		start(List.of(ReboundProvider.class, Listeners.class), "--account.name=ada",
+				"--spring.main.lazy-initialization=" + lazy);
+		assertThat(user()).isEqualTo("ada");
+		TestPropertyValues.of("account.name=bob").applyTo(this.client);
+		this.client.getBean(ContextRefresher.class).refreshEnvironment();
+		await().atMost(SOON).until(() -> user().equals("bob"));
+		// The token is requested on another thread, which may hide a wrong order
+		assertThat(this.client.getBean(Listeners.class).invoked).containsSubsequence(
+				this.client.getBean(ConfigurationPropertiesRebinder.class), this.client.getBean("rpcTokenRefresh"));
 	}
 
 	// Expires in many years, and has the user as its signature
@@ -346,6 +368,46 @@ class LateBeansTests {
 		@RefreshScope
 		RpcTokenProvider general() {
 			return () -> Mono.just(tokenOf("eve"));
+		}
+
+	}
+
+	@ConfigurationProperties("account")
+	static class Account {
+
+		private volatile String name;
+
+		public String getName() {
+			return this.name;
+		}
+
+		public void setName(String name) {
+			this.name = name;
+		}
+
+	}
+
+	@EnableConfigurationProperties(Account.class)
+	static class ReboundProvider {
+
+		@Bean
+		RpcTokenProvider provider(Account account) {
+			return () -> Mono.just(tokenOf(account.getName()));
+		}
+
+	}
+
+	@Component("applicationEventMulticaster")
+	static class Listeners extends SimpleApplicationEventMulticaster {
+
+		private final List<Object> invoked = new ArrayList<>();
+
+		@Override
+		protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent event) {
+			if (event instanceof EnvironmentChangeEvent) {
+				this.invoked.add(listener);
+			}
+			super.invokeListener(listener, event);
 		}
 
 	}
