@@ -2,6 +2,7 @@ package io.rpcnet.internal.server;
 
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.RejectedExecutionException;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.server.route.InvalidArguments;
 import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.FailureOrigin;
@@ -31,9 +33,13 @@ import io.rpcnet.service.RpcExceptionMapper;
  * Maps the failure of a call to what the caller receives, and logs the details that it
  * does not receive. Used in the {@link CallScope} of the call.
  */
-public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages) {
+public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages, WarningThrottle rejectedTasks) {
 
 	private static final Logger logger = LoggerFactory.getLogger(FailureMapper.class);
+
+	public FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages) {
+		this(mappers, messages, new WarningThrottle(logger));
+	}
 
 	/**
 	 * Return the failure for the caller. Never throws.
@@ -100,7 +106,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		return (invalid != null) ? invalid : map((thrown) -> AccessFailures.map(thrown, call.route()), failure);
 	}
 
-	private static RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
+	private RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
 		RpcException disclosed = WireErrors.disclose(described, call.requestId());
 		if (disclosed.status() == RpcStatus.INTERNAL || disclosed.isBusinessError()) {
 			logger.error("Call to '{}' failed with {}, request id {}{}", Printable.text(call.route()),
@@ -111,6 +117,11 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 							Printable.text(call.route()), call.requestId(),
 							(node != null) ? "node '" + node + "'" : "the server"),
 					described);
+		}
+		// An executor of the application may be full or shut down
+		if (described instanceof RejectedExecutionException && !call.isHandlerRejected()) {
+			this.rejectedTasks.warn("Call to '{}' failed with RESOURCE_EXHAUSTED, {}", call.route(),
+					"request id %s: %s".formatted(call.requestId(), described));
 		}
 		return disclosed;
 	}

@@ -10,9 +10,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Mono;
 
@@ -29,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests for calls to workers that have no room for them. */
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class FullWorkerTests {
 
 	private static final String CONTRACT = "full.Work";
@@ -95,11 +99,12 @@ class FullWorkerTests {
 	}
 
 	@Test
-	void whatFindsNoPlaceInTheQueueGoesToAnotherWorker() {
+	void whatFindsNoPlaceInTheQueueGoesToAnotherWorker(CapturedOutput output) {
 		join("full", "--rpcnet.server.handlers.max-threads=1", "--rpcnet.server.handlers.queue-capacity=1");
 		fill("full");
 		join("idle");
 		assertIdleAnswers();
+		assertThat(output).doesNotContain("failed with RESOURCE_EXHAUSTED, request id");
 	}
 
 	@Test
@@ -125,6 +130,14 @@ class FullWorkerTests {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> caller().reject().block(SOON))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.RESOURCE_EXHAUSTED));
 		assertThat(begun).hasValue(1);
+	}
+
+	@Test
+	void whenAHandlersOwnPoolRejectsThenTheServerLogsTheCause(CapturedOutput output) {
+		join("one");
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> caller().reject().block(SOON))
+			.satisfies((ex) -> assertThat(output).contains("request id " + ex.requestId()
+					+ ": java.util.concurrent.RejectedExecutionException: The handler's own pool"));
 	}
 
 	@Test
