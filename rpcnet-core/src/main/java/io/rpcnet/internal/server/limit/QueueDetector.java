@@ -149,8 +149,8 @@ final class QueueDetector {
 	}
 
 	private void trackLateResults(Round round) {
-		if (round.isMostlySlow() && round.fastest() > Round.LATE * round.timeout()) {
-			this.lateResults += round.slowResults();
+		if (round.isMostlySlow() && round.hasOnlyLateWaits()) {
+			this.lateResults += round.lastLateResults();
 			this.nearDeadline |= round.slowest() > NEAR_DEADLINE * round.timeout();
 		}
 		else if (round.totalRate() > 0) {

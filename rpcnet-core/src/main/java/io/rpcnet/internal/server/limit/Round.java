@@ -95,8 +95,8 @@ final class Round {
 			}
 			else {
 				this.fastestWaiting = Math.min(this.fastestWaiting, latency);
+				this.lastLateResults = (latency > LATE * timeout) ? this.lastLateResults + 1 : 0;
 			}
-			this.lastLateResults = (latency > LATE * timeout) ? this.lastLateResults + 1 : 0;
 			this.fastest = Math.min(this.fastest, latency);
 			this.slowest = Math.max(this.slowest, latency);
 		}
@@ -153,7 +153,12 @@ final class Round {
 		return this.slowResults;
 	}
 
-	/** Return how many results in a row were late at the end. */
+	/** Return whether all results were late, except those that have hardly waited. */
+	boolean hasOnlyLateWaits() {
+		return this.fastestWaiting > LATE * this.timeout;
+	}
+
+	/** Return how many results in a row were late at the end, without prompt ones. */
 	int lastLateResults() {
 		return this.lastLateResults;
 	}
