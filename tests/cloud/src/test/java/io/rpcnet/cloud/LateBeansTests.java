@@ -377,11 +377,11 @@ class LateBeansTests {
 
 		private volatile String name;
 
-		public String getName() {
+		String getName() {
 			return this.name;
 		}
 
-		public void setName(String name) {
+		void setName(String name) {
 			this.name = name;
 		}
 
