@@ -158,8 +158,7 @@ record CallerValues(ResolvedCaller caller, ContextView reactor) {
 		RpcContext handled = this.caller.handled();
 		IncomingCall call = (handled != null) ? InternalRpcContext.call(handled) : null;
 		if (call == null) {
-			// Adding the call-local values later also adds the application's entries for
-			// them
+			// replaceIn adds the call-local values with the application's own entries
 			return (context != null) ? ThreadLocals.of(InternalRpcContext.values(context)).delete(RpcCallLocal.class)
 					: Context.empty();
 		}
