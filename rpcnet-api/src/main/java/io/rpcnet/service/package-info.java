@@ -104,8 +104,9 @@
  * counts as a result. A limit begins if at least two thirds of the calls take over a
  * tenth of their timeout, and a queue is either:
  * <ul>
- * <li>Filling: for three rounds, the rate of results is flat, while the in-flight calls
- * and the lowest latency rise. By Little's law, a new call would miss its deadline.</li>
+ * <li>Filling: for three rounds, the in-flight calls and the lowest latency rise, while
+ * the rate of results becomes flat. By Little's law, a new call would miss its
+ * deadline.</li>
  * <li>Full: the latest results have all taken over half of their timeout, some nearly all
  * of it, and many calls now time out.</li>
  * </ul>

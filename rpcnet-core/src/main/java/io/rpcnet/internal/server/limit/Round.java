@@ -158,7 +158,7 @@ final class Round {
 		return this.fastestWaiting > LATE * this.timeout;
 	}
 
-	/** Return how many results in a row were late at the end, without prompt ones. */
+	/** Return how many results in a row were late at the end, except prompt ones. */
 	int lastLateResults() {
 		return this.lastLateResults;
 	}
