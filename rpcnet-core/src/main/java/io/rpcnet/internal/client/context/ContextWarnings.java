@@ -100,7 +100,8 @@ public final class ContextWarnings {
 	 * call is made for another caller, or for none.
 	 */
 	public void checkArgument(String route, RpcContext given, ResolvedCaller caller) {
-		if (given.peer() != null && !InternalRpcContext.areOfSameCall(given, caller.context())
+		if (given.peer() != null && !this.reportedArgument.get()
+				&& !InternalRpcContext.areOfSameCall(given, caller.context())
 				&& !this.reportedArgument.getAndSet(true)) {
 			logger.warn("'{}' is called with the RpcContext of one call, but takes its token and its RpcCallLocal "
 					+ "values from a thread or a subscriber that works for another call, or for none. Call RpcContext.capture() "
@@ -110,7 +111,7 @@ public final class ContextWarnings {
 
 	/** Warn once that the deadline of an incoming call has replaced a shorter timeout. */
 	public void warnOfReplacedTimeout(String route, String timeoutKey) {
-		if (!this.reportedTimeout.getAndSet(true)) {
+		if (!this.reportedTimeout.get() && !this.reportedTimeout.getAndSet(true)) {
 			logger.warn("'{}' is called with the RpcContext of an incoming call, whose deadline replaces the shorter "
 					+ "timeout of '{}'. To apply both, pass the result of RpcContext.capture() instead, or set the "
 					+ "deadline with mutate()", route, timeoutKey);
