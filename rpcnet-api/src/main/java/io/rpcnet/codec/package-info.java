@@ -125,8 +125,9 @@
  * they are not.
  * <p>
  * A client method that returns a future encodes its arguments before it returns, unless
- * they are a raw payload or contain files. A {@code Mono} or {@code Flux} encodes them
- * for each attempt, so do not change them until the call has ended.
+ * they are a raw payload, or contain files and the caller is an event loop. A
+ * {@code Mono} or {@code Flux} encodes them for each attempt, so do not change them until
+ * the call has ended.
  * <p>
  * A raw payload is a single {@code byte[]}, {@code ByteBuffer} or {@code ByteBuf}. It is
  * copied only where that cannot be avoided:

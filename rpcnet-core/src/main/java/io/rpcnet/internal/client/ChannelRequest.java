@@ -78,7 +78,7 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 		return new ApplicationErrorException("The caller's stream failed");
 	}
 
-	/** An item with files, encoded early for the reasons at {@link FileArguments}. */
+	/** An item with files, encoded early for the reasons at {@link EncodedArguments}. */
 	private record EncodedItem(ByteBuf data) {
 	}
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
@@ -31,12 +32,10 @@ import io.rpcnet.internal.client.context.LoggedSubscriber;
 import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.TraceParent;
 
@@ -60,10 +59,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private final @Nullable CallToken tokens;
 
-	private @Nullable FileArguments files;
-
-	/** Null unless the caller can change the arguments while the call is running. */
-	private @Nullable EncodedArguments snapshot;
+	private @Nullable EncodedArguments encoded;
 
 	/** The request that is forwarded, whose method stands for a whole contract. */
 	private @Nullable ForwardedRequest forwarded;
@@ -82,8 +78,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		this.policy = policy;
 		this.deadline = deadline;
 		this.tokens = tokens;
-		this.files = (original != null) ? original.files : null;
-		this.snapshot = (original != null) ? original.snapshot : null;
+		this.encoded = (original != null) ? original.encoded : null;
 	}
 
 	/**
@@ -111,20 +106,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
 				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
 				caller, token);
-		if (method.codec().hasFileArguments()) {
-			call.files = new FileArguments(method, arguments, tracking.consumed());
-		}
-		else if (needsSnapshot(method)) {
-			call.snapshot = new EncodedArguments(() -> method.codec().arguments().encodeToKeep(arguments));
-		}
+		call.encoded = EncodedArguments.of(method, arguments, tracking.consumed());
 		return call;
-	}
-
-	// The method of a future returns before its call has ended. Raw bytes are not copied
-	private static boolean needsSnapshot(ClientMethod method) {
-		ArgumentForm form = method.codec().arguments().form();
-		return method.contractMethod().result().style() == ResultStyle.FUTURE
-				&& (form == ArgumentForm.VALUE || form == ArgumentForm.ARRAY);
 	}
 
 	/** Create a call that forwards another application's request. */
@@ -258,26 +241,20 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/** Return the payload with the plain arguments, for one attempt. */
 	ByteBuf encodeArguments() {
-		if (this.files != null) {
-			return this.files.payload();
-		}
-		return (this.snapshot != null) ? this.snapshot.payload()
+		return (this.encoded != null) ? this.encoded.payload()
 				: clientMethod().codec().arguments().encode(this.arguments);
 	}
 
-	/** Keep later changes to the arguments of a future from being sent. */
-	void takeSnapshot() {
-		if (this.snapshot != null) {
-			this.snapshot.encode();
-		}
+	/** Return the arguments that all attempts share, or null if each encodes its own. */
+	@Nullable EncodedArguments encodedArguments() {
+		return this.encoded;
 	}
 
 	/**
-	 * Return the arguments to read before the call is sent, or null if they have no
-	 * files.
+	 * Return what must complete before the call is sent, or null if it has no files.
 	 */
-	@Nullable FileArguments files() {
-		return this.files;
+	@Nullable Mono<Void> fileReading() {
+		return (this.encoded != null) ? this.encoded.reading() : null;
 	}
 
 	/** Return the tags that the node must have. */

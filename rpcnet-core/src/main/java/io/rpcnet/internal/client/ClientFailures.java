@@ -94,8 +94,8 @@ final class ClientFailures {
 	}
 
 	private static String whyUnsent(ClientCall call) {
-		FileArguments files = call.files();
-		if (files != null && !files.isEncoded()) {
+		EncodedArguments arguments = call.encodedArguments();
+		if (arguments != null && arguments.hasUnreadFiles()) {
 			return "The files in its arguments were still being read.";
 		}
 		String noToken = (call.tokens() instanceof CachedToken token) ? token.obstacle() : null;

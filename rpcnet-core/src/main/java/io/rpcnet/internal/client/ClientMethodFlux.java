@@ -3,6 +3,7 @@ package io.rpcnet.internal.client;
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.client.context.CallerScope;
 
@@ -51,8 +52,8 @@ final class ClientMethodFlux extends Flux<Object> {
 	}
 
 	private static Flux<Object> send(ClientCall call) {
-		FileArguments files = call.files();
-		return (files != null) ? files.read().thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
+		Mono<Void> reading = call.fileReading();
+		return (reading != null) ? reading.thenMany(ClientCallFlux.of(call)) : ClientCallFlux.of(call);
 	}
 
 }

@@ -56,8 +56,8 @@ final class ClientMethodMono extends Mono<Object> {
 	}
 
 	private static Mono<Object> send(ClientCall call) {
-		FileArguments files = call.files();
-		return (files != null) ? files.read().then(new ClientCallMono(call)) : new ClientCallMono(call);
+		Mono<Void> reading = call.fileReading();
+		return (reading != null) ? reading.then(new ClientCallMono(call)) : new ClientCallMono(call);
 	}
 
 }

@@ -56,7 +56,13 @@ final class InterceptedCall {
 	}
 
 	Flux<Object> result() {
-		return new InterceptedFlux(this.call, limited(proceed().singleOrEmpty().flux()));
+		Mono<Object> result = proceed().singleOrEmpty();
+		EncodedArguments arguments = this.call.encodedArguments();
+		if (arguments != null) {
+			// An interceptor may respond itself, for example from a cache
+			result = result.doOnTerminate(arguments::skipSnapshot);
+		}
+		return new InterceptedFlux(this.call, limited(result.flux()));
 	}
 
 	Flux<Object> results() {

@@ -48,7 +48,10 @@ final class MethodSubscription {
 		try (RpcContext.Scope opened = propagated) {
 			publisher.subscribe(call.receiver(actual));
 			// The call may still be waiting for a node, a token or an interceptor
-			call.takeSnapshot();
+			EncodedArguments encoded = call.encodedArguments();
+			if (encoded != null) {
+				encoded.takeSnapshot();
+			}
 		}
 	}
 

@@ -1,5 +1,7 @@
 package io.rpcnet.client;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +16,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.io.InputStreamResource;
+import org.springframework.core.io.Resource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -68,9 +72,18 @@ class FutureArgumentsTests {
 		Rows rows = clients.create(Rows.class);
 		intercepted = new CompletableFuture<>();
 		List<CompletableFuture<List<Integer>>> saved = List.of(callAndClear((batch) -> rows.save("stock", batch)),
-				callAndClear((batch) -> rows.upload(batch, Flux.just("tea"))));
+				callAndClear((batch) -> rows.upload(batch, Flux.just("tea"))),
+				callAndClear((batch) -> rows.attach(batch, new InputStreamResource(InputStream.nullInputStream()))));
 		intercepted.complete(null);
 		assertThat(saved).allSatisfy((each) -> assertThat(each).succeedsWithin(SOON).isEqualTo(List.of(1, 2, 3)));
+	}
+
+	@Test
+	void callThatAnInterceptorHasAnsweredReadsNoFile() {
+		InputStream content = new ByteArrayInputStream(new byte[] { 1, 2 });
+		assertThat(clients.create(Rows.class).cached(new InputStreamResource(content))).succeedsWithin(SOON)
+			.isEqualTo("hit");
+		assertThat(content).hasBinaryContent(new byte[] { 1, 2 });
 	}
 
 	private static CompletableFuture<List<Integer>> callAndClear(
@@ -87,6 +100,10 @@ class FutureArgumentsTests {
 		CompletableFuture<List<Integer>> save(String table, List<Integer> rows);
 
 		CompletableFuture<List<Integer>> upload(List<Integer> rows, Flux<String> notes);
+
+		CompletableFuture<List<Integer>> attach(List<Integer> rows, Resource file);
+
+		CompletableFuture<String> cached(Resource file);
 
 		@RpcMethod(idempotent = true)
 		CompletableFuture<List<Integer>> saveAtSecondAttempt(List<Integer> rows);
@@ -118,6 +135,16 @@ class FutureArgumentsTests {
 		}
 
 		@Override
+		public CompletableFuture<List<Integer>> attach(List<Integer> rows, Resource file) {
+			return saveLate(rows);
+		}
+
+		@Override
+		public CompletableFuture<String> cached(Resource file) {
+			return CompletableFuture.completedFuture("miss");
+		}
+
+		@Override
 		public CompletableFuture<List<Integer>> saveAtSecondAttempt(List<Integer> rows) {
 			return this.attempted.getAndSet(true) ? saveLate(rows) : this.rejection.thenApply((done) -> {
 				throw new RpcException(RpcStatus.UNAVAILABLE, "Try again");
@@ -141,9 +168,9 @@ class FutureArgumentsTests {
 	static class Client {
 
 		@Bean
-		RpcClientInterceptor delay() {
-			return (call, chain) -> Mono.fromFuture(intercepted)
-				.thenMany(Flux.defer(() -> chain.proceed(call.context())));
+		RpcClientInterceptor answerOrDelay() {
+			return (call, chain) -> call.method().getName().equals("cached") ? Flux.just("hit")
+					: Mono.fromFuture(intercepted).thenMany(Flux.defer(() -> chain.proceed(call.context())));
 		}
 
 	}
