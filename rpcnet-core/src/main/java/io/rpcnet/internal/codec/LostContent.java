@@ -18,7 +18,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonFilter;
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -27,9 +26,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.BeanUtils;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StringUtils;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
@@ -208,7 +205,7 @@ final class LostContent {
 		JsonIgnoreProperties ignored = owner.getClassInfo().getAnnotation(JsonIgnoreProperties.class);
 		Field field = FieldNames.ofProperty(owner, property.getName());
 		if ((property.getAnnotation(JsonProperty.class) != null || (ignored != null && ignored.allowSetters()))
-				&& field != null && isHidden(owner, property, field)) {
+				&& field != null && ExcludedFields.isExcluded(owner, property, field)) {
 			lost.add(property.getName(),
 					"it is write-only, so the client of '%s' does not send it".formatted(names.route()),
 					"Use a separate type for the argument, in which the property is not hidden");
@@ -293,7 +290,7 @@ final class LostContent {
 			}
 			lost.report(StartupWarning.LOST_PROPERTY.atLevel(level), raw);
 			if (lost.isEmpty() && !reader.hasAnySetter()) {
-				UnknownFields.check(description, unset, written.values(), reader);
+				InaccessibleFields.check(description, unset, written.values(), reader);
 			}
 			read.values().forEach((property) -> new LostConstants(this.mapper).check(raw, property));
 			ImplicitConstructors.check(description, reader, () -> sample(raw, reader));
@@ -318,28 +315,9 @@ final class LostContent {
 
 	private static void checkUnwritten(BeanDescription owner, SettableBeanProperty property, LostProperties lost) {
 		Field field = FieldNames.ofProperty(owner, property.getName());
-		if (field != null && !isHidden(owner, property, field)) {
+		if (field != null && !ExcludedFields.isExcluded(owner, property, field)) {
 			lost.add(field.getName(), "there is no getter", "Add a getter, or make the class a record");
 		}
-	}
-
-	/**
-	 * Return whether an annotation or a module keeps a property from being written.
-	 */
-	private static boolean isHidden(BeanDescription owner, SettableBeanProperty property, Field field) {
-		JsonProperty annotation = property.getAnnotation(JsonProperty.class);
-		return (annotation != null && annotation.access() == JsonProperty.Access.WRITE_ONLY)
-				|| field.isAnnotationPresent(JsonIgnore.class) || hasGetter(field, owner.getBeanClass())
-				|| owner.findProperties()
-					.stream()
-					.anyMatch((each) -> each.getName().equals(property.getName()) && each.couldSerialize());
-	}
-
-	// Jackson does not list a getter that is ignored
-	static boolean hasGetter(Field field, Class<?> type) {
-		String name = StringUtils.capitalize(field.getName());
-		return ClassUtils.hasMethod(type, "get" + name) || ClassUtils.hasMethod(type, "is" + name)
-				|| (type.isRecord() && ClassUtils.hasMethod(type, field.getName()));
 	}
 
 	private static void checkUnread(BeanDescription owner, PropertyWriter property,

@@ -2,14 +2,13 @@ package io.rpcnet.internal.codec;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
-import com.fasterxml.jackson.annotation.JacksonAnnotation;
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import org.springframework.core.annotation.MergedAnnotations;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.ser.PropertyWriter;
@@ -22,9 +21,9 @@ import io.rpcnet.internal.log.StartupWarning;
  * Warns about the fields of a bean that Jackson neither writes nor reads, because they
  * have no accessor that it recognizes.
  */
-final class UnknownFields {
+final class InaccessibleFields {
 
-	private UnknownFields() {
+	private InaccessibleFields() {
 	}
 
 	/**
@@ -35,22 +34,19 @@ final class UnknownFields {
 	static void check(BeanDescription bean, Set<Field> unset, Collection<PropertyWriter> written,
 			BeanDeserializerBase reader) {
 		Class<?> type = bean.getBeanClass();
+		List<Field> suspects = new ArrayList<>(unset);
+		suspects.removeIf((field) -> !FieldNames.isContent(field) || ExcludedFields.isExcluded(bean, field)
+				|| mayBeComputed(field, reader));
+		for (PropertyWriter property : written) {
+			if (!suspects.isEmpty()) {
+				Predicate<String> inputs = GetterInputs.of(property.getMember().getMember(), type);
+				suspects.removeIf((field) -> inputs.test(field.getName()));
+			}
+		}
 		LostProperties lost = new LostProperties();
-		unset.stream()
-			.filter((field) -> FieldNames.isContent(field) && !isExcluded(field, bean) && !mayBeComputed(field, reader))
-			.filter((field) -> written.stream()
-				.noneMatch((property) -> GetterInputs.of(property.getMember().getMember(), type).test(field.getName())))
-			.forEach((field) -> lost.add(field.getName(), "there is neither a getter nor a setter",
-					"Add @JsonProperty to the field, or @JsonIgnore if the receiver does not need it"));
+		suspects.forEach((field) -> lost.add(field.getName(), "there is neither a getter nor a setter",
+				"Add @JsonProperty to the field, or @JsonIgnore if the receiver does not need it"));
 		lost.report(StartupWarning.LOST_PROPERTY.atLevel(2), type);
-	}
-
-	private static boolean isExcluded(Field field, BeanDescription bean) {
-		JsonIgnoreProperties ignored = bean.getClassInfo().getAnnotation(JsonIgnoreProperties.class);
-		return MergedAnnotations.from(field).isPresent(JacksonAnnotation.class)
-				|| LostContent.hasGetter(field, bean.getBeanClass())
-				|| bean.getIgnoredPropertyNames().contains(field.getName())
-				|| (ignored != null && List.of(ignored.value()).contains(field.getName()));
 	}
 
 	// The constructor sets a final field again, but a collection may be filled later

@@ -15,10 +15,10 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link UnknownFields}.
+ * Tests for {@link InaccessibleFields}.
  */
 @ExtendWith(OutputCaptureExtension.class)
-class UnknownFieldsTests {
+class InaccessibleFieldsTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Cart.class, InheritingCart.class, ConstructedCart.class })
