@@ -111,6 +111,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		if (disclosed.status() == RpcStatus.INTERNAL || disclosed.isBusinessError()) {
 			logger.error("Call to '{}' failed with {}, request id {}{}", Printable.text(call.route()),
 					RpcStatus.INTERNAL, call.requestId(), advice(described), Printable.thrown(described));
+			call.recordLoggedError();
 			String node = call.labels().worker();
 			return new RpcException(RpcStatus.INTERNAL,
 					"The handler of '%s' failed: look for the request id '%s' in the log of %s.".formatted(

@@ -34,6 +34,8 @@ abstract class MonitoredServerCall extends AbstractMonitoredCall implements Inco
 
 	private volatile int ended;
 
+	private boolean errorLogged;
+
 	/**
 	 * Called once when the call ends, before its end is reported.
 	 * @param failure the status of the failure, or null for success
@@ -84,6 +86,15 @@ abstract class MonitoredServerCall extends AbstractMonitoredCall implements Inco
 
 	final boolean hasReadArguments() {
 		return this.argumentsRead;
+	}
+
+	/** Return whether an unexpected exception of this call has been logged. */
+	final boolean hasLoggedError() {
+		return this.errorLogged;
+	}
+
+	final void recordLoggedError() {
+		this.errorLogged = true;
 	}
 
 	/** Record that the call is accepted. */

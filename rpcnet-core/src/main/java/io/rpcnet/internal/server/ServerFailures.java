@@ -111,7 +111,7 @@ final class ServerFailures {
 							+ "or leave it at its default to let the handler finish")
 						.formatted(TimeUnit.NANOSECONDS.toMillis(call.deadline() - call.started())));
 		}
-		else {
+		else if (mapped.status() != RpcStatus.INTERNAL || !call.hasLoggedError()) {
 			call.runtime().dropped().reportFailed(call.route(), call.requestId(), mapped);
 		}
 		return mapped;

@@ -223,6 +223,16 @@ class DroppedOneWayCallsTests {
 
 	@Test
 	@Tag("slow")
+	void unexpectedExceptionIsLoggedOnce(CapturedOutput output) {
+		Sales sales = start();
+		sales.crash();
+		Awaitility.await().atMost(SOON).until(() -> output.getOut().contains("The till is closed"));
+		this.server.close();
+		assertThat(output).containsOnlyOnce("failed with INTERNAL");
+	}
+
+	@Test
+	@Tag("slow")
 	void interruptedThreadSendsNothing() {
 		Sales sales = start();
 		this.service.release.countDown();
@@ -245,6 +255,9 @@ class DroppedOneWayCallsTests {
 		void fail();
 
 		@RpcMethod(oneway = true)
+		void crash();
+
+		@RpcMethod(oneway = true)
 		void count(String notANumber);
 
 		@RpcMethod(oneway = true)
@@ -262,6 +275,9 @@ class DroppedOneWayCallsTests {
 
 		@RpcMethod(oneway = true)
 		void fail();
+
+		@RpcMethod(oneway = true)
+		void crash();
 
 		@RpcMethod(oneway = true)
 		void count(int number);
@@ -289,6 +305,11 @@ class DroppedOneWayCallsTests {
 		@Override
 		public void fail() {
 			throw new RpcException(RpcStatus.NOT_FOUND, "No such sale");
+		}
+
+		@Override
+		public void crash() {
+			throw new IllegalStateException("The till is closed");
 		}
 
 		@Override
