@@ -61,8 +61,10 @@ final class DifferenceReport {
 		this.differences.sort(Comparator.comparing(Difference::replacement).thenComparing(Difference::key));
 		Map<String, Map<String, String>> scopes = new TreeMap<>();
 		for (Difference each : this.differences) {
-			scopes.computeIfAbsent(each.scope(), (scope) -> new LinkedHashMap<>())
-				.putIfAbsent(each.subject(), each.text());
+			if (this.differences.stream().noneMatch((other) -> other.includes(each))) {
+				scopes.computeIfAbsent(each.scope(), (scope) -> new LinkedHashMap<>())
+					.putIfAbsent(each.subject(), each.text());
+			}
 		}
 		scopes.forEach((scope, items) -> this.warning.atLevel(2)
 			.reportItems(logger,

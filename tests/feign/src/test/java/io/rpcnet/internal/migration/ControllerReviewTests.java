@@ -114,7 +114,6 @@ class ControllerReviewTests {
 						application/logging                        around all methods
 						Accounts/byType.ExceptionHandler           RpcExceptionMapper
 						Accounts/find.user                         Users, which resolves the parameter 'user'.*Any caller chooses
-						Accounts/find.user.binding                 read by Jackson
 						Accounts/find.headers                      access rule
 						Accounts/inner                             aspect 'inner' around .close.. It runs without an HTTP request
 						Uploads/UploadController.ExceptionHandler  RpcExceptionMapper
