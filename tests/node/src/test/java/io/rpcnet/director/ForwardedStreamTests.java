@@ -108,7 +108,7 @@ class ForwardedStreamTests {
 	@Test
 	void manyStreamsPassAtTheSameTime() {
 		int items = ITEMS / STREAMS;
-		assertThat(together(() -> size(files.read(items)))).isEqualTo(BYTES);
+		assertThat(together(() -> untilTaken(size(files.read(items))))).isEqualTo(BYTES);
 		assertThat(together(() -> files.write(content(items)))).isEqualTo(BYTES);
 	}
 
@@ -119,7 +119,10 @@ class ForwardedStreamTests {
 			.isEqualTo(PAYLOADS);
 	}
 
-	/** Repeat a call as long as the director has no room for its response. */
+	/**
+	 * Repeat a call as long as the director has no room for its response. It slows a
+	 * worker down only for a few seconds, which a busy client may exceed.
+	 */
 	private static <T> Mono<T> untilTaken(Mono<T> call) {
 		return call.retryWhen(Retry.fixedDelay(Long.MAX_VALUE, Duration.ofMillis(200))
 			.filter((failure) -> failure instanceof RpcException known && known.isRetryable()));
