@@ -31,7 +31,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * service with '@Validated'.
  * @param openEntityManager Whether to keep a JPA 'EntityManager' open while a blocking
  * handler runs and its result is serialized. Defaults to false, with a warning if
- * 'spring.jpa.open-in-view' is active and a contract uses an entity.
+ * 'spring.jpa.open-in-view' is active and a contract uses an entity, or a controller
+ * implements it.
  * @param enforceRequestParameters Whether handlers apply 'required' and 'defaultValue' of
  * '@RequestParam', '@PathVariable' and similar annotations, as controllers do.
  * @param adaptiveLimit Whether to limit a method while its calls pile up inside the

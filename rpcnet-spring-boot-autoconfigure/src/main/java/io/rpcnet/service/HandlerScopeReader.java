@@ -15,11 +15,12 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.migration.ExportedController;
 import io.rpcnet.internal.server.HandlerScope;
+import io.rpcnet.internal.server.route.RouteTable;
 
 /**
  * Reads {@code rpcnet.server.handlers.open-entity-manager}.
@@ -36,11 +37,14 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 	private static final String ENTITY = "jakarta.persistence.Entity";
 
 	/** Return the scope of blocking handlers, or null if they have none. */
-	@Nullable HandlerScope read(HandlerProperties properties, List<Contract> contracts) {
+	@Nullable HandlerScope read(HandlerProperties properties, RouteTable routes) {
 		Boolean open = properties.openEntityManager();
-		List<ContractMethod> methods = contracts.stream().flatMap((contract) -> contract.methods().stream()).toList();
+		List<ContractMethod> methods = routes.contracts()
+			.stream()
+			.flatMap((contract) -> contract.methods().stream())
+			.toList();
 		if (open == null && this.openInView) {
-			warnAboutEntities(methods);
+			warnAboutOpenInView(routes, methods);
 		}
 		if (open == null || !open) {
 			return null;
@@ -74,7 +78,7 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 			.anyMatch((annotation) -> annotation.getValue("fetch").map(String::valueOf).orElse("").equals("LAZY"));
 	}
 
-	private static void warnAboutEntities(List<ContractMethod> methods) {
+	private static void warnAboutOpenInView(RouteTable routes, List<ContractMethod> methods) {
 		List<String> entities = PayloadCodecs
 			.classesIn(methods.stream().flatMap((method) -> method.payloadTypes().stream()))
 			.filter((type) -> MergedAnnotations.from(type).isPresent(ENTITY))
@@ -82,12 +86,18 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 			.distinct()
 			.sorted()
 			.toList();
+		String advice = "Outside a transaction, handlers cannot load lazy associations, and their changes to entities are lost. "
+				+ "Set '" + PROPERTY + "' to true for the behavior of controllers, or to false to remove this warning";
 		if (!entities.isEmpty()) {
 			StartupWarning.LAZY_ENTITY.report(logger,
-					"RPC contracts use the entities {}, but open-in-view applies only to controllers. Outside a transaction, handlers "
-							+ "cannot load lazy associations, and their changes to entities are lost. Set '{}' to true for the "
-							+ "behavior of controllers, or to false to remove this warning",
-					entities, PROPERTY);
+					"RPC contracts use the entities {}, but open-in-view applies only to controllers. {}", entities,
+					advice);
+		}
+		else if (!ExportedController.allOf(routes).isEmpty()) {
+			StartupWarning.LAZY_ENTITY.atLevel(2)
+				.report(logger,
+						"Controllers handle RPC calls, but open-in-view applies only to their HTTP requests. {}",
+						advice);
 		}
 	}
 

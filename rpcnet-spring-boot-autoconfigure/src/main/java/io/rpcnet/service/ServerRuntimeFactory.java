@@ -107,7 +107,7 @@ record ServerRuntimeFactory(RouteTable routes, Environment environment, Configur
 
 	private @Nullable HandlerScope scope(HandlerProperties handlers) {
 		boolean openInView = OptionalBeans.exist(this.beans, IN_VIEW + "Interceptor", IN_VIEW + "Filter");
-		return new HandlerScopeReader(openInView, this::entityManager).read(handlers, this.routes.contracts());
+		return new HandlerScopeReader(openInView, this::entityManager).read(handlers, this.routes);
 	}
 
 	private @Nullable HandlerScope entityManager() {

@@ -230,8 +230,8 @@ public enum StartupWarning {
 	INEFFECTIVE_PROPERTY,
 
 	/**
-	 * A contract uses JPA entities, but its handlers cannot load lazy associations
-	 * outside a transaction.
+	 * A service uses JPA entities, but its handlers cannot load lazy associations outside
+	 * a transaction.
 	 * <p>
 	 * Fix: Return records, or set {@code rpcnet.server.handlers.open-entity-manager} to
 	 * {@code true}. For a stream or an asynchronous result, load the associations in the

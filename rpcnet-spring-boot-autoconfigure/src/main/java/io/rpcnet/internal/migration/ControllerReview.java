@@ -1,16 +1,12 @@
 package io.rpcnet.internal.migration;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.env.Environment;
-import org.springframework.stereotype.Controller;
 
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.route.RouteTable;
@@ -27,13 +23,7 @@ public record ControllerReview(RouteTable routes, ConfigurableListableBeanFactor
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		List<ExportedController> controllers = new ArrayList<>();
-		for (Contract contract : this.routes.contracts()) {
-			Class<?> type = this.routes.serviceType(contract);
-			if (AnnotatedElementUtils.hasAnnotation(type, Controller.class)) {
-				controllers.add(new ExportedController(contract, this.routes.service(contract), type));
-			}
-		}
+		List<ExportedController> controllers = ExportedController.allOf(this.routes);
 		if (!controllers.isEmpty()) {
 			review(controllers);
 		}

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,7 +20,6 @@ import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandl
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.service.HandlerProperties;
 
 /**
  * Asks Spring MVC for its interceptors, and for the resolver of each argument and the
@@ -49,15 +47,7 @@ record MvcFeatures(List<BeanOrigin> beans) {
 			.flatMap(this::interceptors);
 		Stream<Difference> signatures = BeanOrigin.singletons(this.beans, RequestMappingHandlerAdapter.class)
 			.flatMap((adapter) -> controllers.stream().flatMap((controller) -> signatures(controller, adapter)));
-		return Stream.of(interceptors, openInView(), signatures).flatMap(Function.identity());
-	}
-
-	private Stream<Difference> openInView() {
-		boolean decided = BeanOrigin.singletons(this.beans, HandlerProperties.class)
-			.anyMatch((handlers) -> handlers.openEntityManager() != null);
-		return (hasOpenInView() && !decided) ? Stream.of(new Difference(Difference.APPLICATION, "open-in-view",
-				"Open-in-view does not apply to RPC calls, so an entity is detached after each transaction, and later changes to it are not saved",
-				Replacement.ENTITY_MANAGER)) : Stream.empty();
+		return Stream.concat(interceptors, signatures);
 	}
 
 	private boolean hasOpenInView() {

@@ -27,10 +27,6 @@ enum Replacement {
 					ServletRequestListener HttpHandlerDecoratorFactory addInterceptors ModelAttribute ServerInterceptor
 					"""),
 
-	ENTITY_MANAGER(
-			"Set 'rpcnet.server.handlers.open-entity-manager' to true, or to false if each handler uses its entities in one transaction",
-			""),
-
 	DUBBO_FILTER("Use an access rule for its checks, an RpcCallLocal for its attachments, or an interceptor", ""),
 
 	ARGUMENT("Any caller chooses such an argument, so use a Principal parameter or an RpcCallLocal",

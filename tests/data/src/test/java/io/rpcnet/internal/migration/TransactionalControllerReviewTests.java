@@ -44,8 +44,9 @@ class TransactionalControllerReviewTests {
 	@Test
 	void openInViewIsReportedAlthoughTheContractHasNoEntities() {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class))
-			.satisfies((failure) -> WarningItems.assertReported(failure.getMessage(),
-					"application/open-in-view not saved. Set 'rpcnet.server.handlers.open-entity-manager'"));
+			.withMessageContainingAll("open-in-view applies only to their HTTP requests",
+					"Set 'rpcnet.server.handlers.open-entity-manager'")
+			.withMessageNotContaining("controller-feature");
 	}
 
 	@Test
