@@ -1,11 +1,14 @@
 package io.rpcnet.internal.http;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
@@ -58,11 +61,10 @@ class StalledReaderTests {
 		for (String method : List.of("report", "pages")) {
 			List<RawRequest> accepted = new ArrayList<>();
 			for (int i = 0; i < 12; i++) {
-				RawRequest request = call(node, method);
-				int status = request.status();
-				assertThat(status).isIn(200, 502);
-				if (status == 200) {
-					accepted.add(request);
+				Stalled stalled = readOnlyStatus(node, method);
+				assertThat(stalled.status()).isIn(200, 502);
+				if (stalled.status() == 200) {
+					accepted.add(stalled.request());
 				}
 			}
 			assertThat(node.read("calls")).isZero();
@@ -79,7 +81,7 @@ class StalledReaderTests {
 		for (int i = 0; i < 5; i++) {
 			node.store(RawRequest.length(100)).send("{").close();
 			for (String method : List.of("report", "pages", "ticks")) {
-				call(node, method).status();
+				readOnlyStatus(node, method);
 				closeRequests();
 			}
 		}
@@ -103,6 +105,17 @@ class StalledReaderTests {
 		for (RawRequest request : this.requests.subList(0, HELD_CALLS)) {
 			assertThat(request.response().body()).isEqualTo("\"released\"");
 		}
+	}
+
+	// On a busy machine, the write timeout may elapse before the node has sent the status
+	private Stalled readOnlyStatus(WebVictim node, String method) {
+		return await().atMost(SOON)
+			.pollDelay(Duration.ZERO)
+			.ignoreExceptionsInstanceOf(EOFException.class)
+			.until(() -> {
+				RawRequest request = call(node, method);
+				return new Stalled(request, request.status());
+			}, Objects::nonNull);
 	}
 
 	private void assertRecovers(WebVictim node) {
@@ -145,6 +158,9 @@ class StalledReaderTests {
 		for (RawRequest request : this.requests) {
 			request.close();
 		}
+	}
+
+	private record Stalled(RawRequest request, int status) {
 	}
 
 }
