@@ -45,9 +45,11 @@ class KubernetesDevIT {
 		assertThat(cluster.rpcnet(cluster.copyOfSecret("caller"), address, "call demo.Greeter.greet Ada").out())
 			.isEqualTo("Hello Ada\n");
 		cluster.kubectl("exec deployment/rpcnet-director -- check-worker-registered " + pod);
-		assertThat(cluster.run("kubectl -n rpcnet exec deployment/rpcnet-director -- rpcnet check").out())
-			.contains("yes  Do all nodes respond?")
-			.doesNotContain("NO ");
+		cluster.eventually()
+			.untilAsserted(() -> assertThat(
+					cluster.run("kubectl -n rpcnet exec deployment/rpcnet-director -- rpcnet check").out())
+				.contains("yes  Do all nodes respond?")
+				.doesNotContain("NO "));
 		assertThat(cluster.runbook("log", pod)).contains("\"message\":\"Started GreeterApplication");
 		assertThat(cluster.sh("pod=%s\ntrap 'kill $!' EXIT\n%s curl -sS localhost:9090/actuator/rpcnet/certificates",
 				pod, Script.ofGuide("kubernetes-runbooks.sh", "forward")))

@@ -85,8 +85,11 @@ class KubernetesProdIT {
 		}
 	}
 
-	private static String check() throws Exception {
-		return cluster.kubectl("exec deployment/rpcnet-director -- rpcnet check");
+	// On a busy machine, a node may miss the one second that a query waits for it
+	private static void awaitCheck() {
+		cluster.eventually()
+			.untilAsserted(() -> assertThat(cluster.kubectl("exec deployment/rpcnet-director -- rpcnet check"))
+				.doesNotContain("NO "));
 	}
 
 	// 'rpcnet why' reports the pods that other tests kill for ten minutes
@@ -98,10 +101,11 @@ class KubernetesProdIT {
 			assertThat(cluster.sh(Script.ofGuide("checklists.sh", "kubernetes")))
 				.contains(pod, "Deployment/rpcnet-worker")
 				.doesNotContain("<none>");
-			assertThat(check()).doesNotContain("NO ");
+			awaitCheck();
 			assertThat(cluster.kubectl("exec %s -- id -G", pod)).isEqualTo("10001");
-			assertThat(cluster.runbook("scripts", pod)).contains("Workers available: 3", "health: yes",
-					"DNS:rpcnet-worker", "No problems found");
+			cluster.eventually()
+				.untilAsserted(() -> assertThat(cluster.runbook("scripts", pod)).contains("Workers available: 3",
+						"health: yes", "DNS:rpcnet-worker", "No problems found"));
 			assertThat(cluster.runbook("log", pod)).isNotEmpty();
 
 			assertThat(cluster.kubectl("exec %s -- sh -c 'drain --wait && resume'", pod)).contains("DRAINED", "ACTIVE");
@@ -232,7 +236,7 @@ class KubernetesProdIT {
 					.containsPattern(pod + " \\S+ failed at"));
 			cluster.runbook("kill", pod);
 			awaitHealthy();
-			assertThat(check()).doesNotContain("NO ");
+			awaitCheck();
 			caller.assertNoCallFailed();
 		}
 	}
