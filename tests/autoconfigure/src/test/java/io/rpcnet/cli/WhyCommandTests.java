@@ -57,6 +57,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.Timeouts;
+import io.rpcnet.cli.json.Json;
 import io.rpcnet.cli.json.JsonReader;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
@@ -127,34 +128,59 @@ class WhyCommandTests {
 		Awaitility.await().atMost(Timeouts.SOON).untilAsserted(assertion);
 	}
 
-	private static void assertExplained(ThrowingCallable call, String... lines) {
+	/**
+	 * Repeat the call with each attempt, because nodes report only the last 30 seconds.
+	 */
+	private static void eventuallyAfter(ThrowingCallable call, ThrowingRunnable assertion) {
 		eventually(() -> {
 			catchThrowable(call);
-			assertThat(run("admin", "stock", "why").out().split("\n(?! )"))
-				.anySatisfy((problem) -> assertThat(problem).contains(lines));
+			assertion.run();
 		});
+	}
+
+	private static void assertExplained(ThrowingCallable call, String... lines) {
+		eventuallyAfter(call, () -> assertThat(run("admin", "stock", "why").out().split("\n(?! )"))
+			.anySatisfy((problem) -> assertThat(problem).contains(lines)));
+	}
+
+	/**
+	 * Return the first run that shows a text. What that run must not show is asserted
+	 * outside of the retry, so that a later attempt cannot hide it.
+	 */
+	private static String outputWith(String text, ThrowingCallable call, String operator, String connected,
+			String... arguments) {
+		return Awaitility.await().atMost(Timeouts.SOON).until(() -> {
+			catchThrowable(call);
+			return run(operator, connected, arguments).toString();
+		}, (output) -> output.contains(text));
+	}
+
+	private static List<Json> entries(CommandRun run) {
+		assertThat(run.status()).as(run.err()).isZero();
+		return JsonReader.read(run.out()).items();
 	}
 
 	@Test
 	void originIsNamedWithItsVictimsAlthoughItsFailureIsWrapped() {
 		assertExplained(orders::crash, "\u2715 why.Stock.crash fails on stock: 100%, INTERNAL",
 				"IllegalStateException: The disk is full", "Affects orders (why.Orders.crash), then shop");
-		assertThat(run("admin", "stock", "why").out()).doesNotContain("\033", "why.Orders.crash fails");
-		assertThat(run("reader", "stock", "why").toString())
+		assertThat(outputWith("why.Stock.crash fails", orders::crash, "admin", "stock", "why")).doesNotContain("\033",
+				"why.Orders.crash fails");
+		assertThat(outputWith("why.Stock.crash fails", orders::crash, "reader", "stock", "why"))
 			.contains("status=1", "IllegalStateException", "'rpcnet:messages'")
 			.doesNotContain("disk");
-		eventually(() -> assertThat(run("admin", "orders", "why").out()).as("over a direct connection")
-			.contains("The disk is full"));
+		eventuallyAfter(orders::crash,
+				() -> assertThat(run("admin", "orders", "why").out()).as("over a direct connection")
+					.contains("The disk is full"));
 		assertThatException().isThrownBy(orders::crash).withMessageNotContaining("disk");
 	}
 
 	@Test
 	void plainCheckPrintsFailuresButKeepsItsVerdict() {
-		assertExplained(orders::crash, "why.Stock.crash fails");
-		eventually(() -> assertThat(run("reader", "orders", "check").toString()).contains("status=0",
-				"why.Stock.crash fails"));
-		assertThat(run("reader", "orders", "check", "--calls").toString()).contains("status=1",
-				"NO   Do calls succeed?");
+		eventuallyAfter(orders::crash, () -> assertThat(run("reader", "orders", "check").toString())
+			.contains("status=0", "why.Stock.crash fails"));
+		assertThat(outputWith("why.Stock.crash fails", orders::crash, "reader", "orders", "check", "--calls"))
+			.contains("status=1", "NO   Do calls succeed?");
 	}
 
 	@Test
@@ -165,12 +191,11 @@ class WhyCommandTests {
 
 	@Test
 	void exceptionAfterTheDeadlineIsShownUnlessTheInterruptHasCausedIt() {
-		assertExplained(
-				() -> Stream.of(true, false)
-					.forEach((interruptible) -> catchThrowable(() -> orders.read(interruptible))),
-				"why.Orders.read times out on orders",
+		ThrowingCallable reads = () -> Stream.of(true, false)
+			.forEach((interruptible) -> catchThrowable(() -> orders.read(interruptible)));
+		assertExplained(reads, "why.Orders.read times out on orders",
 				"after the calls had ended: SocketTimeoutException: Read timed out");
-		assertThat(run("reader", "orders", "why").out()).contains("had ended: java.net.SocketTimeoutException")
+		assertThat(outputWith("had ended: java.net.SocketTimeoutException", reads, "reader", "orders", "why"))
 			.doesNotContain("Read timed out", "InterruptedException");
 	}
 
@@ -186,7 +211,9 @@ class WhyCommandTests {
 	@Test
 	void undecodableResponseIsNamedWithoutItsContent() {
 		assertExplained(orders::retyped, "shop cannot decode the responses of why.Orders.retyped");
-		assertThat(run("admin", "stock", "call", "rpcnet.Node.views", "summary").out()).doesNotContain("s3cret");
+		assertThat(outputWith("why.Orders.retyped", orders::retyped, "admin", "stock", "call", "rpcnet.Node.views",
+				"summary"))
+			.doesNotContain("s3cret");
 	}
 
 	@Test
@@ -269,7 +296,8 @@ class WhyCommandTests {
 	void unknownEnumConstantIsANoteWithoutItsName() {
 		assertExplained(orders::day,
 				"- shop lacks a constant of the enum DayOfWeek in the responses of why.Orders.day");
-		assertThat(run("admin", "stock", "call", "rpcnet.Node.views", "summary").out()).doesNotContain("s3cret");
+		assertThat(outputWith("DayOfWeek", orders::day, "admin", "stock", "call", "rpcnet.Node.views", "summary"))
+			.doesNotContain("s3cret");
 	}
 
 	@Test
@@ -278,7 +306,9 @@ class WhyCommandTests {
 		synchronized (service) {
 			assertExplained(orders::export, "why.Orders.export times out", "CompletableFuture.join from",
 					"1 of 1 thread 'export-*', waiting in WhyCommandTests.OrderService.write(");
-			assertThat(run("reader", "orders", "call", "rpcnet.Node.views", "summary").out()).doesNotContain("export-");
+			assertThat(outputWith("why.Orders.export", orders::export, "reader", "orders", "call", "rpcnet.Node.views",
+					"summary"))
+				.doesNotContain("export-");
 		}
 		service.exports.shutdown();
 	}
@@ -293,9 +323,11 @@ class WhyCommandTests {
 	void failedOneWayCallsAreAProblemThatNamesTheirSender() {
 		assertExplained(orders::notice, "\u2715 why.Orders.notice fails on orders",
 				"one-way calls see no failure: shop");
-		eventually(() -> assertThat(run("reader", "orders", "callers", "why.Orders.notice").out()).contains("unknown"));
-		assertThat(run("reader", "orders", "callers", "why.Orders.notice", "--json").out())
-			.contains("\"failuresPerSecond\":null");
+		eventuallyAfter(orders::notice,
+				() -> assertThat(run("reader", "orders", "callers", "why.Orders.notice").out()).contains("unknown"));
+		eventuallyAfter(orders::notice,
+				() -> assertThat(run("reader", "orders", "callers", "why.Orders.notice", "--json").out())
+					.contains("\"failuresPerSecond\":null"));
 	}
 
 	@Test
@@ -334,9 +366,10 @@ class WhyCommandTests {
 
 	@Test
 	void callersAreCountedOnceAndBusinessErrorsAreNoFailures() {
-		catchThrowable(orders::find);
-		run("reader", "orders", "call", "why.Orders.find");
-		eventually(() -> assertThat(run("reader", "orders", "callers", "why.Orders.find").out()).hasLineCount(3)
+		eventuallyAfter(() -> {
+			catchThrowable(orders::find);
+			run("reader", "orders", "call", "why.Orders.find");
+		}, () -> assertThat(run("reader", "orders", "callers", "why.Orders.find").out()).hasLineCount(3)
 			.containsPattern("shop +why.Orders.find +\\S+ +0%")
 			.containsPattern("reader +why.Orders.find"));
 	}
@@ -352,9 +385,7 @@ class WhyCommandTests {
 			guest,  orders,   denied read denied denied
 			""")
 	void operatorGetsOnlyWhatTheForwarderAlsoHas(String operator, String forwarder, String expected) {
-		eventually(() -> assertThat(
-				JsonReader.read(run(operator, forwarder, "call", "rpcnet.Node.views", "summary", "--json").out())
-					.items())
+		eventually(() -> assertThat(entries(run(operator, forwarder, "call", "rpcnet.Node.views", "summary", "--json")))
 			.map((entry) -> entry.at("status").text().equals("PERMISSION_DENIED") ? "denied"
 					: Map.of("true", "messages", "false", "read")
 						.get(entry.at("view").at("recent").at("detailed").text()))
@@ -365,9 +396,9 @@ class WhyCommandTests {
 	@CsvSource({ "messages, stock, true", "read, stock, false", "messages, orders, false",
 			"messages, director, PERMISSION_DENIED" })
 	void nodeWithoutAListenerGrantsWhatBothTokenAndForwarderHave(String token, String forwarder, String expected) {
-		eventually(() -> assertThat(JsonReader
-			.read(run("guest", forwarder, "call", "rpcnet.Node.views", "summary", "--json", "--token", token).out())
-			.items()).map((entry) -> entry.at("status").text() + entry.at("view").at("recent").at("detailed").text())
+		eventually(() -> assertThat(
+				entries(run("guest", forwarder, "call", "rpcnet.Node.views", "summary", "--json", "--token", token)))
+			.map((entry) -> entry.at("status").text() + entry.at("view").at("recent").at("detailed").text())
 			.element(2)
 			.isEqualTo(expected));
 	}
@@ -394,9 +425,10 @@ class WhyCommandTests {
 	void pageOfANodeHasNoMessagesAlthoughTheNodeMayReadThem() {
 		ConfigurableApplicationContext stock = started.get("stock");
 		AllNodes all = stock.getBean(NodeManagement.class).allNodes();
-		catchThrowable(orders::intercepted);
-		catchThrowable(orders::crash);
-		eventually(() -> assertThat(all.summaries().block()).asString()
+		eventuallyAfter(() -> {
+			catchThrowable(orders::intercepted);
+			catchThrowable(orders::crash);
+		}, () -> assertThat(all.summaries().block()).asString()
 			.contains("why.Orders.intercepted")
 			.doesNotContain("circuit", "disk"));
 	}
