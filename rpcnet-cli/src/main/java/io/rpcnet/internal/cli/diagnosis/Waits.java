@@ -29,19 +29,36 @@ final class Waits {
 	private Waits() {
 	}
 
-	/** Return a line for the most frequent place, and for the next unless it is rare. */
+	/**
+	 * Return a line for the most frequent place, and for the next unless it is rare. If
+	 * these are waits for a pool, add the most frequent other place, even a rare one: its
+	 * handlers may hold the pool.
+	 */
 	static List<String> describe(Stream<Wait> samples) {
 		List<Wait> all = samples.filter((sample) -> !sample.frames().isEmpty()).toList();
-		long total = Lists.sum(all, Wait::count);
-		Collection<List<Wait>> places = Lists.group(all, Wait::frames).values();
-		double needed = Math.min(MIN_SHARE * total, Lists.max(places, (same) -> Lists.sum(same, Wait::count)));
-		return places.stream()
-			.sorted(Comparator.comparingLong((List<Wait> same) -> Lists.sum(same, Wait::count)).reversed())
-			.limit(MAX_PLACES)
-			.filter((same) -> Lists.sum(same, Wait::count) >= needed)
-			.map((same) -> line(same.get(0).frames(), same.stream().allMatch(Wait::running),
-					Lists.sum(same, Wait::count), total))
+		long total = count(all);
+		List<List<Wait>> places = Lists.group(all, Wait::frames)
+			.values()
+			.stream()
+			.sorted(Comparator.comparingLong(Waits::count).reversed())
 			.toList();
+		double needed = Math.min(MIN_SHARE * total, Lists.max(places, Waits::count));
+		List<List<Wait>> shown = new ArrayList<>(
+				places.stream().limit(MAX_PLACES).filter((same) -> count(same) >= needed).toList());
+		if (shown.stream().allMatch(Waits::waitForPool)) {
+			places.stream().filter((same) -> !waitForPool(same)).findFirst().ifPresent(shown::add);
+		}
+		return shown.stream()
+			.map((same) -> line(same.get(0).frames(), same.stream().allMatch(Wait::running), count(same), total))
+			.toList();
+	}
+
+	private static long count(List<Wait> samples) {
+		return Lists.sum(samples, Wait::count);
+	}
+
+	private static boolean waitForPool(List<Wait> same) {
+		return Place.isInPool(same.get(0).frames());
 	}
 
 	/**

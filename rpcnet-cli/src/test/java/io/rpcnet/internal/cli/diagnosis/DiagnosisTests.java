@@ -712,6 +712,15 @@ class DiagnosisTests {
 			.startsWith("! Handlers of a.m are stuck on a");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "Pool.get(P:1) from a.m, true", "Http.read(H:1) from a.m, false" })
+	void rarePlaceIsNamedOnlyIfTheOtherHandlersWaitForAPool(String frequent, boolean named) {
+		String waits = "'waits': [{'route': 'a.m', 'count': 25, 'detail': '%s'}, {'route': 'a.m', 'count': 6, 'detail': 'Row.lock'}]";
+		List<String> lines = of(with(node("a", served("a", "TIMEOUT", LATE, 2000)), waits.formatted(frequent))).lines();
+		assertThat(lines).contains("  Waiting in " + frequent + ", 25 of 31 samples");
+		assertThat(lines.contains("  Waiting in Row.lock, 6 of 31 samples")).isEqualTo(named);
+	}
+
 	@Test
 	void oldestHandlerIsNamedIfItWaitsElsewhere() {
 		assertThat(of(with(node("a", served("a", "TIMEOUT", LATE, 2000)),
