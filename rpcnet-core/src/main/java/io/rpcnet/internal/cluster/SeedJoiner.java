@@ -92,6 +92,9 @@ final class SeedJoiner {
 
 	private volatile boolean metOthers;
 
+	/** Whether this node has seen another member, which may have left since. */
+	private volatile boolean joined;
+
 	private volatile boolean closed;
 
 	/**
@@ -109,7 +112,10 @@ final class SeedJoiner {
 		this.view = view;
 		this.sync = sync;
 		this.states = new SeedStates(this.seeds);
-		view.firstOther().thenRun(this.states::stopWaiting);
+		view.firstOther().thenRun(() -> {
+			this.joined = true;
+			this.states.stopWaiting();
+		});
 		if (!isLooking()) {
 			this.states.stopWaiting();
 		}
@@ -158,8 +164,7 @@ final class SeedJoiner {
 	}
 
 	/**
-	 * Return the problem of each seed, in sentences; null if this node has no seed to
-	 * join.
+	 * Return the problem of each seed, as {@link Joining#obstacle()} does.
 	 */
 	@Nullable String describeSeeds() {
 		if (!isLooking()) {
@@ -182,7 +187,7 @@ final class SeedJoiner {
 			return;
 		}
 		boolean alone = this.view.isAlone();
-		if (this.roundsWaited == ROUNDS_BEFORE_WARNING && alone && this.sending && !this.seeds.isEmpty()) {
+		if (this.roundsWaited == ROUNDS_BEFORE_WARNING && !this.joined && this.sending && !this.seeds.isEmpty()) {
 			logger.warn("No seed in 'rpcnet.cluster.seeds' {} has responded yet. This node "
 					+ "is running alone and keeps trying to join. {}", this.seeds, describeSeeds());
 		}

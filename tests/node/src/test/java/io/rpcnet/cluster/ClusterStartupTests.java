@@ -25,6 +25,7 @@ import io.rpcnet.internal.cluster.TestMember;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
+import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -78,6 +79,25 @@ class ClusterStartupTests {
 						.until(() -> size(context) == 2 && late.labels().size() == 2);
 				}
 			});
+	}
+
+	@Test
+	@Tag("slow")
+	void warningAboutSeedsIsLoggedOnlyIfNoSeedHasEverResponded(CapturedOutput output) {
+		String warning = "No seed in 'rpcnet.cluster.seeds' [%s] has responded yet";
+		String absent = "127.0.0.1:" + ReservedPorts.reserve();
+		TestMember seed = TestMember.start("seed", ReservedPorts.reserve(), null);
+		try (TestMember joined = TestMember.start("joined", null, seed.address())) {
+			try (seed) {
+				joined.awaitLabels("joined", "seed");
+			}
+			// This member starts later, so its warning is also due later
+			try (TestMember alone = TestMember.start("alone", null, absent)) {
+				Awaitility.await().atMost(SOON).until(() -> output.getAll().contains(warning.formatted(absent)));
+				assertThat(alone.labels()).containsExactly("alone");
+			}
+			assertThat(output).doesNotContain(warning.formatted(seed.address()));
+		}
 	}
 
 	@Test
