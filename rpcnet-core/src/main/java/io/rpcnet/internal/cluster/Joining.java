@@ -52,8 +52,9 @@ public interface Joining {
 
 	/**
 	 * Return why this node is alone.
-	 * @return the problem of each seed, in sentences; null when there is another member,
-	 * or there are no seeds
+	 * @return the problem of each seed, in sentences; empty if no seed has a problem, as
+	 * when this node is its only seed; null when there is another member, or there are no
+	 * seeds
 	 */
 	@Nullable String obstacle();
 

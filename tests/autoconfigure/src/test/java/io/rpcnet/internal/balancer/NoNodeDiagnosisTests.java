@@ -30,6 +30,7 @@ import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.cluster.ReservedPorts;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,6 +82,14 @@ class NoNodeDiagnosisTests {
 				assertThat(failure.status()).isEqualTo(RpcStatus.UNAVAILABLE);
 			});
 		}
+	}
+
+	@Test
+	@Tag("slow")
+	void whenTheCallerIsItsOnlySeedThenAsksForAnotherSeed() {
+		int port = ReservedPorts.reserve();
+		assertThat(failure(authority, "--rpcnet.cluster.port=" + port, "--rpcnet.cluster.seeds=127.0.0.1:" + port))
+			.contains("is its last member. Check that 'rpcnet.cluster.seeds' lists another running node.");
 	}
 
 	@Test
