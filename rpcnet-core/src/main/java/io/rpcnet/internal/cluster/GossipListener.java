@@ -38,7 +38,9 @@ record GossipListener(GossipNetwork transport, KnownMembers knownMembers, InetSo
 					"The gossip listener cannot listen on %s: %s".formatted(HostAndPort.of(settings.address()),
 							reason(ex)),
 					"If the port is in use, stop the process that uses it, or set 'rpcnet.cluster.port' to another port, or "
-							+ "to 0 for any free port. Otherwise, check that 'rpcnet.cluster.address' is an address of this machine.",
+							+ "to 0 for any free port. Each member on this machine needs a separate gossip port, even an "
+							+ "application that only makes calls. If the port is free, check that "
+							+ "'rpcnet.cluster.address' is an address of this machine.",
 					ex);
 		}
 	}

@@ -230,8 +230,11 @@ class ClusterAutoConfigurationTests {
 	void whenPortIsTakenThenStartFails() {
 		this.enabledRunner.run((context) -> this.enabledRunner
 			.withPropertyValues("rpcnet.cluster.port=" + port(context), "rpcnet.dev.enabled=true")
-			.run((second) -> assertThat(analyzed(second).analysis().getDescription())
-				.contains("127.0.0.1:" + port(context))));
+			.run((second) -> {
+				assertThat(analyzed(second).analysis().getDescription()).contains("127.0.0.1:" + port(context));
+				assertThat(analyzed(second).analysis().getAction()).contains("'rpcnet.cluster.port'",
+						"only makes calls");
+			}));
 	}
 
 	@Test
