@@ -54,10 +54,10 @@ public final class CallFailedException extends RuntimeException {
 			case "INVALID_ARGUMENT" -> "Run 'rpcnet describe' to see the parameters of the method.";
 			case "UNAUTHENTICATED" -> "Send a valid token with --token, or a certificate with --certificate and --key.";
 			case "PERMISSION_DENIED" ->
-				"Grant the permission in the node's 'rpcnet.security.identities', or use another --token or --certificate.";
+				"A user gets permissions from the --token. A caller without a token gets them from the node's 'rpcnet.security.identities'.";
 			case "UNIMPLEMENTED" -> "Run 'rpcnet describe' to list the available methods.";
 			case "DEADLINE_EXCEEDED" ->
-				"Increase --timeout to wait longer. If the call failed sooner, a timeout of the service has expired: run 'rpcnet why'.";
+				"Run 'rpcnet why' to find what is slow. Increase --timeout only if the call took that long: a service may have a shorter timeout.";
 			case "UNAVAILABLE", "RESOURCE_EXHAUSTED" -> "Run 'rpcnet check' to look for the cause.";
 			case "INTERNAL" -> "Search the node's log for the request id to find the cause.";
 			default -> "";

@@ -15,7 +15,15 @@ class CallFailedExceptionTests {
 	@Test
 	void adviceForATimeoutOfANodeNamesBothCauses() {
 		Json error = Json.EMPTY.with("status", "DEADLINE_EXCEEDED").with("message", "The call timed out.");
-		assertThat(CallFailedException.of(error).text()).contains("Increase --timeout", "'rpcnet why'");
+		assertThat(CallFailedException.of(error).text()).containsSubsequence("'rpcnet why'", "Increase --timeout");
+	}
+
+	// The denied caller may also be a service that the handler's own call identified
+	@Test
+	void adviceForADeniedCallNamesBothSourcesOfPermissions() {
+		Json error = Json.EMPTY.with("status", "PERMISSION_DENIED").with("message", "Denied.");
+		assertThat(CallFailedException.of(error).text()).containsSubsequence("--token", "without a token",
+				"'rpcnet.security.identities'");
 	}
 
 }

@@ -97,7 +97,7 @@ public final class Diagnosis {
 
 	private static String advice(List<Report> unknown) {
 		if (ClusterChecks.deniesAccess(unknown.get(0).entry)) {
-			return ". In their 'rpcnet.security.identities', grant 'rpcnet:read' to you and to the connected node";
+			return ". You and the connected node need 'rpcnet:read' on these nodes. For a certificate, grant it in their 'rpcnet.security.identities'";
 		}
 		return unknown.stream().anyMatch((node) -> MissingViews.hasNoListener(node.entry))
 				? ". For nodes without an RPC listener, the connected node may be the older one" : "";

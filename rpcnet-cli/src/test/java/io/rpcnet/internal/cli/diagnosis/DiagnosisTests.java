@@ -926,6 +926,13 @@ class DiagnosisTests {
 	}
 
 	@Test
+	void adviceForANodeThatDeniesAccessAlsoFitsAToken() {
+		assertThat(of(node("a"), absent("b", "PERMISSION_DENIED")).unknown()).singleElement()
+			.asString()
+			.containsSubsequence("need 'rpcnet:read'", "For a certificate", "'rpcnet.security.identities'");
+	}
+
+	@Test
 	void unresponsiveNodeExplainsTheTimeoutsOfItsCallers() {
 		assertThat(of(node("a", made("a", "b", "TIMEOUT", LATE, 2000)), absent("b", LATE)).lines())
 			.startsWith("\u2715 b does not respond: ", "  Affects a (a.m)");
