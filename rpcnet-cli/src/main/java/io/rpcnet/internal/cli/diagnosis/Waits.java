@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.rpcnet.internal.cli.diagnosis.Recent.Busy;
-import io.rpcnet.internal.cli.diagnosis.Recent.Place;
 import io.rpcnet.internal.cli.diagnosis.Recent.Wait;
+import io.rpcnet.internal.cli.diagnosis.StackSamples.Group;
 
 /**
  * Describes where slow handlers were found.
@@ -20,7 +20,6 @@ final class Waits {
 
 	private static final int MAX_EXCEPTIONS = 2;
 
-	/** A rare place counts here: its handlers may hold what the others wait for. */
 	private static final int MAX_RUNNING_PLACES = 3;
 
 	/** A place with a smaller share of the samples is a coincidence. */
@@ -31,59 +30,30 @@ final class Waits {
 
 	/**
 	 * Return a line for the most frequent place, and for the next unless it is rare. If
-	 * these are waits for a pool, add the most frequent other place, even a rare one: its
-	 * handlers may hold the pool.
+	 * neither is a possible cause, add the most frequent place that is.
 	 */
-	static List<String> describe(Stream<Wait> samples) {
-		List<Wait> all = samples.filter((sample) -> !sample.frames().isEmpty()).toList();
-		long total = count(all);
-		List<List<Wait>> places = Lists.group(all, Wait::frames)
-			.values()
-			.stream()
-			.sorted(Comparator.comparingLong(Waits::count).reversed())
-			.toList();
-		double needed = Math.min(MIN_SHARE * total, Lists.max(places, Waits::count));
-		List<List<Wait>> shown = new ArrayList<>(
-				places.stream().limit(MAX_PLACES).filter((same) -> count(same) >= needed).toList());
-		if (shown.stream().allMatch(Waits::waitForPool)) {
-			places.stream().filter((same) -> !waitForPool(same)).findFirst().ifPresent(shown::add);
-		}
-		return shown.stream()
-			.map((same) -> line(same.get(0).frames(), same.stream().allMatch(Wait::running), count(same), total))
-			.toList();
-	}
-
-	private static long count(List<Wait> samples) {
-		return Lists.sum(samples, Wait::count);
-	}
-
-	private static boolean waitForPool(List<Wait> same) {
-		return Place.isInPool(same.get(0).frames());
+	static List<String> describe(Stream<Wait> waits) {
+		StackSamples samples = StackSamples.ofWaits(waits);
+		double needed = Math.min(MIN_SHARE * samples.total(), Lists.max(samples.groups(), Group::count));
+		Stream<Group> frequent = samples.groups().stream().limit(MAX_PLACES).filter((group) -> group.count() >= needed);
+		return Stream.concat(frequent, samples.possibleCauses().limit(1)).distinct().map(samples::describe).toList();
 	}
 
 	/**
-	 * Return a line for each of the most frequent places of running handlers, and for the
-	 * owners of their locks. Waits for a pool are last, because the others may hold it.
+	 * Return a line for each of the most frequent places of running handlers, possible
+	 * causes first, and for the owners of their locks.
 	 */
 	static List<String> ofRunning(List<Busy> handlers) {
-		List<Place> all = handlers.stream()
-			.flatMap((busy) -> busy.places().stream())
-			.filter((place) -> !place.frames().isEmpty())
-			.toList();
+		StackSamples samples = StackSamples.ofPlaces(handlers.stream().flatMap((busy) -> busy.places().stream()));
 		List<String> lines = new ArrayList<>();
-		Lists.group(all, Place::frames)
-			.values()
-			.stream()
-			.sorted(Comparator.comparing((List<Place> same) -> same.get(0).waitsForPool())
-				.thenComparingInt((same) -> -same.size()))
+		Stream.concat(samples.possibleCauses(), samples.groups().stream())
+			.distinct()
 			.limit(MAX_RUNNING_PLACES)
-			.forEach((same) -> {
-				lines.add(line(same.get(0).frames(), same.stream().allMatch(Place::running), same.size(), all.size()));
-				same.stream()
-					.map(Place::lockOwner)
-					.filter((owner) -> !owner.isEmpty())
-					.findFirst()
-					.ifPresent((owner) -> lines.add("The lock is held by the thread " + owner));
+			.forEach((group) -> {
+				lines.add(samples.describe(group));
+				if (!group.lockOwner().isEmpty()) {
+					lines.add("The lock is held by the thread " + group.lockOwner());
+				}
 			});
 		return lines;
 	}
@@ -148,10 +118,6 @@ final class Waits {
 			.filter((place) -> !place.frames().isEmpty()
 					&& sampled.stream().noneMatch((line) -> line.contains(place.frames())))
 			.map((place) -> "The oldest handler is in " + place.frames());
-	}
-
-	private static String line(String frames, boolean running, long count, long total) {
-		return "%s in %s, %s of %s samples".formatted(running ? "Running" : "Waiting", frames, count, total);
 	}
 
 }
