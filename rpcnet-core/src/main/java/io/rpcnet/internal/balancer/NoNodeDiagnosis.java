@@ -107,9 +107,11 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 					exporting.size(), unfit(exporting, identities)));
 		}
 		if (alone != null) {
-			return unavailable(
-					"No node for '%s': this node has not joined the cluster, or is its last member. %s".formatted(name,
-							alone.isEmpty() ? "Check that 'rpcnet.cluster.seeds' lists another running node." : alone));
+			return unavailable("No node for '%s': this node has not joined the cluster, or is its last member. %s"
+				.formatted(name,
+						alone.isEmpty()
+								? "Start a node with this service. If one is running, add it to 'rpcnet.cluster.seeds'."
+								: alone));
 		}
 		if (name.equals(LoadBalancingSelector.NO_CONTRACT)) {
 			return new RpcException(RpcStatus.UNIMPLEMENTED, "No member of the cluster exports the called contract.");

@@ -86,10 +86,10 @@ class NoNodeDiagnosisTests {
 
 	@Test
 	@Tag("slow")
-	void whenTheCallerIsItsOnlySeedThenAsksForAnotherSeed() {
+	void whenTheCallerIsItsOnlySeedThenAsksForANodeOrASeed() {
 		int port = ReservedPorts.reserve();
 		assertThat(failure(authority, "--rpcnet.cluster.port=" + port, "--rpcnet.cluster.seeds=127.0.0.1:" + port))
-			.contains("is its last member. Check that 'rpcnet.cluster.seeds' lists another running node.");
+			.contains("is its last member. Start a node with this service.", "add it to 'rpcnet.cluster.seeds'");
 	}
 
 	@Test
