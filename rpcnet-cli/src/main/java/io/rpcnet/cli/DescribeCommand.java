@@ -71,8 +71,7 @@ record DescribeCommand(Session session) {
 		List<Json> methods = this.session.target()
 			.first((address) -> methods(address, name))
 			.orElseThrow(() -> new CallFailedException("UNIMPLEMENTED",
-					"None of the queried nodes describes '%s'.".formatted(name),
-					"Run 'rpcnet describe' to list the contracts. " + DrainingWorkers.HINT));
+					"None of the queried nodes describes '%s'.".formatted(name), Catalog.MISSING_CONTRACT_ADVICE));
 		if (this.session.json()) {
 			methods.forEach((method) -> this.session.terminal().print(method, true));
 		}

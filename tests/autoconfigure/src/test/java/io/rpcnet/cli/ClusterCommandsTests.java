@@ -266,7 +266,9 @@ class ClusterCommandsTests {
 					{"members": [{"label": "w1", "state": "DRAINING", "contracts": [{"name": "shop.Stock"}]}]}""")) {
 			assertThat(director.run("call", "shop.Stock.count").err()).contains("'shop.Stock' are draining: w1");
 			assertThat(director.run("describe", "shop.Stock.count").err()).contains("are draining: w1");
-			assertThat(director.run("call", "shop.Till.add").err()).contains("None of the queried nodes has");
+			assertThat(director.run("call", "shop.Till.add").err()).contains("None of the queried nodes has",
+					"connect to it with --to");
+			assertThat(director.run("describe", "shop.Till").err()).contains("connect to it with --to");
 		}
 	}
 

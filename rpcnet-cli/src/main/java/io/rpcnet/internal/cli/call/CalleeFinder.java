@@ -184,8 +184,7 @@ final class CalleeFinder {
 		return new CallFailedException("UNIMPLEMENTED",
 				"%s %sthe contract '%s'.".formatted(subject,
 						(this.version > 0) ? "version %d of ".formatted(this.version) : "", this.contract),
-				"Run 'rpcnet describe' to list the contracts. A director has only its own, and those in 'rpcnet.director.forward'. "
-						+ DrainingWorkers.HINT);
+				Catalog.MISSING_CONTRACT_ADVICE);
 	}
 
 }

@@ -14,9 +14,6 @@ import io.rpcnet.internal.cli.session.NodeClient;
  */
 public final class DrainingWorkers {
 
-	/** For callers who may not see the cluster. */
-	public static final String HINT = "A director also lacks a contract while all its workers are draining.";
-
 	private DrainingWorkers() {
 	}
 
