@@ -37,12 +37,13 @@ public final class CallFailedException extends RuntimeException {
 	static CallFailedException of(Json error) {
 		String status = error.text("status");
 		boolean business = error.at("business").isTrue();
+		boolean nested = error.at("nested").isTrue();
 		// The message of a validation failure already lists its details
 		boolean shown = !error.at("details").fields().isEmpty() && error.at("details").at("violations").isNull();
 		return new CallFailedException(
 				"%s%s: %s%s".formatted(status, business ? " " + error.text("type") : "", error.text("message"),
 						shown ? " " + error.at("details") : ""),
-				withAdvice(error, business ? "" : advice(status)), true);
+				withAdvice(error, business ? "" : nested ? adviceForNestedCall(status) : advice(status)), true);
 	}
 
 	/**
@@ -61,6 +62,20 @@ public final class CallFailedException extends RuntimeException {
 			case "UNAVAILABLE", "RESOURCE_EXHAUSTED" -> "Run 'rpcnet check' to look for the cause.";
 			case "INTERNAL" -> "Search the node's log for the request id to find the cause.";
 			default -> "";
+		};
+	}
+
+	/**
+	 * Return the fix for a call that the called service has made. The user's arguments
+	 * and credentials are not those of that call.
+	 */
+	private static String adviceForNestedCall(String status) {
+		return switch (status) {
+			case "UNAUTHENTICATED", "PERMISSION_DENIED" ->
+				"The called service made this call to another service. It sends the --token only with token relay. "
+						+ "Without relay, grant it the permission in the other service's 'rpcnet.security.identities'.";
+			case "INVALID_ARGUMENT", "UNIMPLEMENTED" -> "The called service made this call to another service.";
+			default -> advice(status);
 		};
 	}
 

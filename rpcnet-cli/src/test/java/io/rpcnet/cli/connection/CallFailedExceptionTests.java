@@ -1,8 +1,11 @@
 package io.rpcnet.cli.connection;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.cli.json.JsonReader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,12 +21,20 @@ class CallFailedExceptionTests {
 		assertThat(CallFailedException.of(error).text()).containsSubsequence("'rpcnet why'", "Increase --timeout");
 	}
 
-	// The denied caller may also be a service that the handler's own call identified
 	@Test
 	void adviceForADeniedCallNamesBothSourcesOfPermissions() {
 		Json error = Json.EMPTY.with("status", "PERMISSION_DENIED").with("message", "Denied.");
 		assertThat(CallFailedException.of(error).text()).containsSubsequence("--token", "without a token",
 				"'rpcnet.security.identities'");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "PERMISSION_DENIED, token relay", "UNAUTHENTICATED, token relay", "INVALID_ARGUMENT, another service",
+			"UNIMPLEMENTED, another service" })
+	void adviceForANestedCallDoesNotBlameTheUsersCall(String status, String advice) {
+		Json error = JsonReader
+			.read("{\"status\": \"%s\", \"message\": \"Failed.\", \"nested\": true}".formatted(status));
+		assertThat(CallFailedException.of(error).text()).contains(advice).doesNotContain("rpcnet describe");
 	}
 
 }
