@@ -125,9 +125,21 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	 * Warn of a node that forwards the names of callers, but is not a trusted director.
 	 */
 	public static void warnOfUnlistedDirector(RpcPeer peer, WarningThrottle warnings) {
-		warnings.warn("{} forwards calls whose callers are treated as anonymous: {}",
-				(peer.certificate() != null) ? CertificateNames.nameOf(peer.certificate()) : peer.address(),
+		warnings.warn("{} forwards calls whose callers are treated as anonymous: {}", nameOf(peer),
 				"'%s' does not list this director".formatted(SecurityKeys.DIRECTORS));
+	}
+
+	/**
+	 * Warn of a node that queries this one for an operator without permission. Any member
+	 * can forward such queries, so it need not be trusted as a director.
+	 */
+	static void warnOfDeniedQuery(RpcPeer peer, WarningThrottle warnings) {
+		warnings.warn("{} was denied a query on behalf of an operator: {}", nameOf(peer),
+				"grant it 'rpcnet:read' in '%s'".formatted(SecurityKeys.IDENTITIES));
+	}
+
+	private static Object nameOf(RpcPeer peer) {
+		return (peer.certificate() != null) ? CertificateNames.nameOf(peer.certificate()) : peer.address();
 	}
 
 	private Caller of(String name, Object proof, String names, List<String> alternativeNames) {

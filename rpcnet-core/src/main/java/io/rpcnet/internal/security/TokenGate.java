@@ -282,7 +282,12 @@ public final class TokenGate implements CallGate {
 						rejection.getMessage() + (" The caller is treated as anonymous, because '%s' does not "
 								+ "list the director that forwarded the call.")
 							.formatted(SecurityKeys.DIRECTORS));
-				CertificateCallers.warnOfUnlistedDirector(this.peer, TokenGate.this.warnings);
+				if (ForwardedOperator.ROUTES.contains(route)) {
+					CertificateCallers.warnOfDeniedQuery(this.peer, TokenGate.this.warnings);
+				}
+				else {
+					CertificateCallers.warnOfUnlistedDirector(this.peer, TokenGate.this.warnings);
+				}
 			}
 			if (rejection != null) {
 				reject(route, caller, rejection);

@@ -5,8 +5,11 @@ import java.nio.file.Path;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 
@@ -25,6 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * that the CLI recognizes it.
  */
 @Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
 class UntrustedDirectorTests {
 
 	@RegisterExtension
@@ -34,7 +38,7 @@ class UntrustedDirectorTests {
 	private final TestCertificates certificates = new TestCertificates();
 
 	@Test
-	void whenNodeDoesNotTrustTheConnectedNodeThenAdviceIsToUseADirector() {
+	void whenNodeDoesNotTrustTheConnectedNodeThenAdviceIsToUseADirector(CapturedOutput output) {
 		ConfigurableApplicationContext connected = start("--rpcnet.node.label=connected");
 		start("--rpcnet.node.label=other", NodesExtension.seed(connected));
 		Path files = this.nodes.newDirectory();
@@ -45,6 +49,8 @@ class UntrustedDirectorTests {
 			.atMost(Timeouts.SOON)
 			.untilAsserted(() -> assertThat(CommandRun.of(command).err())
 				.contains("other denies access: it does not trust the connected node"));
+		assertThat(output).contains("was denied a query on behalf of an operator: grant it 'rpcnet:read'")
+			.doesNotContain("does not list this director");
 	}
 
 	private ConfigurableApplicationContext start(String... arguments) {
