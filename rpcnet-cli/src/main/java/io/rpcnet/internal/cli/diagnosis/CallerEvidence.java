@@ -39,7 +39,8 @@ record CallerEvidence(Failure origin, Set<Failure> caused) {
 				.formatted(handler, same.get(0).route, Math.round(attempts(same.get(0))))));
 		List<Failure> direct = calls().filter((call) -> call.route.equals(this.origin.route)).toList();
 		if (this.origin.is(Reason.DENIED) && !direct.isEmpty()) {
-			lines.add("The calls and their credentials are sent by " + Lists.names(direct, (call) -> call.node.label));
+			lines.add("Within the cluster, the calls and their credentials are sent by "
+					+ Lists.names(direct, (call) -> call.node.label));
 		}
 		return lines;
 	}

@@ -505,7 +505,7 @@ class DiagnosisTests {
 	void senderOfRejectedCredentialsIsNamed() {
 		assertThat(of(node("a", made("a", "b", "REMOTE", "UNAUTHENTICATED", 1)),
 				node("b", served("b", "DENIED", "UNAUTHENTICATED", 1)))
-			.lines()).contains("  The calls and their credentials are sent by a");
+			.lines()).contains("  Within the cluster, the calls and their credentials are sent by a");
 	}
 
 	@Test
