@@ -72,8 +72,9 @@ public final class CallFailedException extends RuntimeException {
 	private static String adviceForNestedCall(String status) {
 		return switch (status) {
 			case "UNAUTHENTICATED", "PERMISSION_DENIED" ->
-				"The called service made this call to another service. It sends the --token only with token relay. "
-						+ "Without relay, grant it the permission in the other service's 'rpcnet.security.identities'.";
+				"The called service made this call to another service. If the first service uses token relay, pass a "
+						+ "--token that the second accepts. Otherwise, grant the first service the permission in the "
+						+ "second's 'rpcnet.security.identities'.";
 			case "INVALID_ARGUMENT", "UNIMPLEMENTED" -> "The called service made this call to another service.";
 			default -> advice(status);
 		};

@@ -29,8 +29,8 @@ class CallFailedExceptionTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "PERMISSION_DENIED, token relay", "UNAUTHENTICATED, token relay", "INVALID_ARGUMENT, another service",
-			"UNIMPLEMENTED, another service" })
+	@CsvSource({ "PERMISSION_DENIED, grant the first service", "UNAUTHENTICATED, pass a --token",
+			"INVALID_ARGUMENT, another service", "UNIMPLEMENTED, another service" })
 	void adviceForANestedCallDoesNotBlameTheUsersCall(String status, String advice) {
 		Json error = JsonReader
 			.read("{\"status\": \"%s\", \"message\": \"Failed.\", \"nested\": true}".formatted(status));

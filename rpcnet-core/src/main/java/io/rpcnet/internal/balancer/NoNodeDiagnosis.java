@@ -108,10 +108,9 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 		}
 		if (alone != null) {
 			return unavailable("No node for '%s': this node has not joined the cluster, or is its last member. %s"
-				.formatted(name,
-						alone.isEmpty()
-								? "Start a node with this service. If one is running, add it to 'rpcnet.cluster.seeds'."
-								: alone));
+				.formatted(name, alone.isEmpty()
+						? "Start a node with this service. If one is running, add its gossip address to 'rpcnet.cluster.seeds'."
+						: alone));
 		}
 		if (name.equals(LoadBalancingSelector.NO_CONTRACT)) {
 			return new RpcException(RpcStatus.UNIMPLEMENTED, "No member of the cluster exports the called contract.");

@@ -89,7 +89,8 @@ class NoNodeDiagnosisTests {
 	void whenTheCallerIsItsOnlySeedThenAsksForANodeOrASeed() {
 		int port = ReservedPorts.reserve();
 		assertThat(failure(authority, "--rpcnet.cluster.port=" + port, "--rpcnet.cluster.seeds=127.0.0.1:" + port))
-			.contains("is its last member. Start a node with this service.", "add it to 'rpcnet.cluster.seeds'");
+			.contains("is its last member. Start a node with this service.",
+					"add its gossip address to 'rpcnet.cluster.seeds'");
 	}
 
 	@Test
