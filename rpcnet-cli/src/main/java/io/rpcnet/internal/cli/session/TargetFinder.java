@@ -142,7 +142,8 @@ public final class TargetFinder {
 		}
 		throw new CallFailedException("UNAVAILABLE",
 				"No node of this version is running in development mode on this machine.",
-				"Specify a node with --to host:port, or a cluster from %s with -c.".formatted(this.file));
+				"Specify a node with --to host:port, or a cluster from %s with -c. ".formatted(this.file)
+						+ "If your nodes set 'rpcnet.dev.directory', set RPCNET_DEV_DIRECTORY to that directory.");
 	}
 
 }
