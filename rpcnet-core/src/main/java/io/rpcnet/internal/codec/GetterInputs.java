@@ -1,7 +1,6 @@
 package io.rpcnet.internal.codec;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.util.HashSet;
@@ -17,10 +16,9 @@ import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.contract.ClassFiles;
 import io.rpcnet.internal.contract.Supertypes;
 
 /**
@@ -70,8 +68,8 @@ final class GetterInputs extends MethodVisitor {
 	}
 
 	private void visit(Class<?> type, String method) {
-		try (InputStream code = new ClassPathResource(ClassUtils.getClassFileName(type), type).getInputStream()) {
-			new ClassReader(code).accept(new ClassVisitor(this.api) {
+		try {
+			ClassFiles.read(type).accept(new ClassVisitor(this.api) {
 
 				@Override
 				public @Nullable MethodVisitor visitMethod(int access, String name, String descriptor,

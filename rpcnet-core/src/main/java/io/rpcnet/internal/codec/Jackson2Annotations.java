@@ -2,7 +2,6 @@ package io.rpcnet.internal.codec;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -21,7 +20,6 @@ import org.springframework.asm.FieldVisitor;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
-import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.JavaType;
@@ -29,6 +27,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.annotation.JsonSerialize;
 
 import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.contract.ClassFiles;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.log.StartupWarning;
@@ -104,9 +103,8 @@ final class Jackson2Annotations extends ClassVisitor {
 	}
 
 	private void read() {
-		try (InputStream code = new ClassPathResource(ClassUtils.getClassFileName(this.type), this.type)
-			.getInputStream()) {
-			new ClassReader(code).accept(this, ClassReader.SKIP_CODE);
+		try {
+			ClassFiles.read(this.type).accept(this, ClassReader.SKIP_CODE);
 		}
 		catch (FileNotFoundException ex) {
 			// A generated class, or a native image, whose classes are checked on the JVM

@@ -196,11 +196,12 @@ public enum StartupWarning {
 	HTTP_TIMEOUT,
 
 	/**
-	 * A Bean Validation constraint is not applied to RPC calls, because it is invalid or
-	 * only the service class declares it.
+	 * A Bean Validation constraint is not applied to RPC calls, because the application
+	 * has no validator, the constraint is invalid, or only the service class declares it.
 	 * <p>
-	 * Fix: Move the constraint to the contract, correct it, or register a
-	 * {@code ValueExtractor} for its container.
+	 * Fix: Depending on the message, add {@code spring-boot-starter-validation}, move the
+	 * constraint to the contract, correct it, or register a {@code ValueExtractor} for
+	 * its container.
 	 */
 	IGNORED_CONSTRAINT,
 

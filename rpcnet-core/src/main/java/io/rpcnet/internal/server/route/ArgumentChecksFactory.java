@@ -18,6 +18,7 @@ import org.springframework.format.support.DefaultFormattingConversionService;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ValidatedMethod;
+import io.rpcnet.internal.contract.Validators;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.service.HandlerProperties;
 
@@ -40,7 +41,15 @@ public record ArgumentChecksFactory(ConfigurableBeanFactory beans) {
 				ArgumentValidator.install(contract, routes, properties.validateArguments(),
 						this.beans.getBeanProvider(Validator.class));
 			}
+			if (properties.validateArguments() && !contract.isBuiltIn() && !hasValidator()) {
+				MissingValidator.report(contract, routes.serviceType(contract));
+			}
 		}
+	}
+
+	private boolean hasValidator() {
+		return ValidatedMethod.VALIDATION_PRESENT
+				&& Validators.find(this.beans.getBeanProvider(Validator.class)) != null;
 	}
 
 	// Each call gets its own value, which may be mutable or depend on the time

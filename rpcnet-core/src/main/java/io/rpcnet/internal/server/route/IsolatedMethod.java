@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server.route;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.lang.reflect.Method;
 
 import org.jspecify.annotations.Nullable;
@@ -15,8 +14,8 @@ import org.springframework.asm.SpringAsmInfo;
 import org.springframework.asm.Type;
 import org.springframework.asm.TypePath;
 import org.springframework.asm.TypeReference;
-import org.springframework.core.io.ClassPathResource;
-import org.springframework.util.ClassUtils;
+
+import io.rpcnet.internal.contract.ClassFiles;
 
 /**
  * Copies one method, with the annotations of its parameters, into an interface of its
@@ -36,9 +35,9 @@ final class IsolatedMethod extends ClassLoader {
 	 */
 	static @Nullable Method copy(Method method, boolean elements) {
 		Class<?> owner = method.getDeclaringClass();
-		try (InputStream original = new ClassPathResource(ClassUtils.getClassFileName(owner), owner).getInputStream()) {
+		try {
 			ClassWriter writer = new ClassWriter(0);
-			new ClassReader(original).accept(new Copier(method, elements, writer), ClassReader.SKIP_CODE);
+			ClassFiles.read(owner).accept(new Copier(method, elements, writer), ClassReader.SKIP_CODE);
 			byte[] code = writer.toByteArray();
 			return new IsolatedMethod(owner).defineClass(null, code, 0, code.length).getDeclaredMethods()[0];
 		}
