@@ -57,6 +57,12 @@ public record DevelopmentNodes(Path directory) {
 		return new DevelopmentNodes(homes.containing(DIRECTORY + "/ca.pem").resolve(DIRECTORY));
 	}
 
+	/** Return the directory for a message, with how to choose another one. */
+	String location() {
+		return "%s (if the nodes set 'rpcnet.dev.directory', set RPCNET_DEV_DIRECTORY to match)"
+			.formatted(this.directory);
+	}
+
 	boolean hasCertificates() {
 		return Files.isReadable(ca()) && Files.isReadable(key());
 	}

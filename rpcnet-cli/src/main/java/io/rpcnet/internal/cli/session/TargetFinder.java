@@ -133,7 +133,8 @@ public final class TargetFinder {
 		}
 		Set<String> names = clusters();
 		if (!this.name.isEmpty()) {
-			throw new UsageException("there is no cluster '%s' in %s%s".formatted(this.name, this.file,
+			throw new UsageException("there is no cluster '%s' in %s, and no such namespace in %s%s".formatted(
+					this.name, this.file, this.development.location(),
 					names.isEmpty() ? "" : "; available clusters: " + String.join(", ", names)));
 		}
 		if (!running.isEmpty()) {
@@ -142,8 +143,8 @@ public final class TargetFinder {
 		}
 		throw new CallFailedException("UNAVAILABLE",
 				"No node of this version is running in development mode on this machine.",
-				"Specify a node with --to host:port, or a cluster from %s with -c. ".formatted(this.file)
-						+ "If your nodes set 'rpcnet.dev.directory', set RPCNET_DEV_DIRECTORY to that directory.");
+				"Specify a node with --to host:port, or a cluster from %s with -c. Development nodes are looked up in %s."
+					.formatted(this.file, this.development.location()));
 	}
 
 }

@@ -241,6 +241,15 @@ class TargetFinderTests {
 	}
 
 	@Test
+	void whenNoDevelopmentNodeIsFoundThenTheErrorNamesTheDirectoryAndItsVariable() {
+		String[] expected = { this.directory + " (", "RPCNET_DEV_DIRECTORY" };
+		assertThatExceptionOfType(CallFailedException.class).isThrownBy(this::find)
+			.satisfies((ex) -> assertThat(ex.text()).contains(expected));
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> find("-c", "shop"))
+			.withMessageContainingAll(expected);
+	}
+
+	@Test
 	void saysHowToNameNodes() {
 		assertThatExceptionOfType(CallFailedException.class).isThrownBy(this::find)
 			.satisfies((ex) -> assertThat(ex.text()).contains("--to host:port", "-c"));
