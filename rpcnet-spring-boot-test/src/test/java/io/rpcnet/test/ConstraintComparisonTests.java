@@ -1,7 +1,11 @@
 package io.rpcnet.test;
 
+import java.util.List;
+import java.util.Map;
+
 import jakarta.validation.Valid;
 import jakarta.validation.constraints.Email;
+import jakarta.validation.constraints.Min;
 import jakarta.validation.constraints.NotNull;
 import org.hibernate.validator.constraints.Range;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +62,31 @@ class ConstraintComparisonTests {
 		assertThat(request("subscribe").get("x-constraints").toString()).isEqualTo("[\"Email\"]");
 	}
 
+	@Test
+	void catalogShowsTheConstraintsOfNestedContainers() {
+		interface Nested {
+
+			void lists(List<List<List<@Min(1) Integer>>> pieces);
+
+			void map(Map<@Email String, List<@Min(2) Integer>> pieces);
+
+			void cascaded(List<List<@Valid Shelf>> shelves);
+
+			record Shelf(List<Map<String, @Min(3) Integer>> pieces) {
+			}
+
+		}
+		assertThat(request(Nested.class, "lists").at("/items/items/items/minimum").asInt()).isEqualTo(1);
+		assertThat(request(Nested.class, "map").at("/additionalProperties/items/minimum").asInt()).isEqualTo(2);
+		assertThat(request(Nested.class, "cascaded").findValue("minimum").asInt()).isEqualTo(3);
+	}
+
 	private static JsonNode request(String method) {
-		ContractDescription description = new ContractDescription(Descriptions.of(Constrained.class));
+		return request(Constrained.class, method);
+	}
+
+	private static JsonNode request(Class<?> contract, String method) {
+		ContractDescription description = new ContractDescription(Descriptions.of(contract));
 		return new PayloadSchemas(description, description.method(method)).arguments();
 	}
 

@@ -135,7 +135,10 @@ record ValidatorConstraintReader(Validator validator, Class<?> service) implemen
 	}
 
 	private static boolean isValue(ContainerElementTypeDescriptor element) {
-		return !Map.class.isAssignableFrom(element.getContainerClass())
+		// Hibernate Validator omits the class if only the element's own elements have
+		// constraints. Such an element is a container, which cannot be a key in JSON.
+		Class<?> container = element.getContainerClass();
+		return container == null || !Map.class.isAssignableFrom(container)
 				|| !Integer.valueOf(0).equals(element.getTypeArgumentIndex());
 	}
 
