@@ -197,7 +197,8 @@ public enum StartupWarning {
 
 	/**
 	 * A Bean Validation constraint is not applied to RPC calls, because the application
-	 * has no validator, the constraint is invalid, or only the service class declares it.
+	 * has no validator, the constraint is invalid or in an unsupported place, or only the
+	 * service class declares it.
 	 * <p>
 	 * Fix: Depending on the message, add {@code spring-boot-starter-validation}, move the
 	 * constraint to the contract, correct it, or register a {@code ValueExtractor} for

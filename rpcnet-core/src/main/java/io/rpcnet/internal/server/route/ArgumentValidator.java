@@ -100,6 +100,7 @@ final class ArgumentValidator {
 					misplaced ? ADVICE + "."
 							: "Remove @Validated from the service class: RpcNet validates its arguments without it.");
 		}
+		UnsupportedConstraints.report(contract, type);
 		List<String> incomplete = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();

@@ -75,11 +75,15 @@ record MethodConstraints(Object target, Method method, @Nullable MethodDescripto
 				.concat(Stream.of(method.getParameterAnnotations()[i])
 					.filter((annotation) -> !(annotation instanceof Valid)),
 						ofElements(method.getAnnotatedParameterTypes()[i]))
-				.filter((annotation) -> annotation instanceof Valid
-						|| annotation.annotationType().isAnnotationPresent(Constraint.class))
+				.filter((annotation) -> isConstraint(annotation.annotationType()))
 				.forEach((annotation) -> found.add(List.of(position, annotation)));
 		}
 		return found;
+	}
+
+	/** Return whether an annotation is a constraint, or {@code @Valid}. */
+	static boolean isConstraint(Class<?> annotation) {
+		return annotation == Valid.class || annotation.isAnnotationPresent(Constraint.class);
 	}
 
 	private static Stream<Annotation> ofElements(AnnotatedType type) {
