@@ -12,6 +12,7 @@ import io.rpcnet.CallLabels;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
@@ -33,6 +34,8 @@ import io.rpcnet.internal.wire.NotExecutedException;
 final class CallAdmission {
 
 	private final RouteTable routes;
+
+	private final @Nullable RouteForwarder forwarder;
 
 	private final LabelSource label;
 
@@ -61,6 +64,7 @@ final class CallAdmission {
 			CallOrigin origin) {
 		CallGate callers = runtime.gate();
 		this.routes = runtime.routes();
+		this.forwarder = runtime.forwarder();
 		this.label = runtime.label();
 		this.peer = CallLabels.peer(peer.address());
 		this.mimeType = mimeType;
@@ -103,10 +107,19 @@ final class CallAdmission {
 
 	private String missing(String route, int version) {
 		String node = this.label.label();
-		String similar = this.routes.similar(route);
 		return "Route '%s' does not exist%s on %s.%s".formatted(Printable.text(route),
 				(version == 0) ? "" : " in version " + version, (node != null) ? "node '" + node + "'" : "this node",
-				(similar != null) ? " The most similar route is '" + similar + "'." : "");
+				hint(route));
+	}
+
+	private String hint(String route) {
+		if (this.forwarder != null && !this.routes.hasContractOf(route)) {
+			return this.forwarder.isForwarded(RouteTable.contractOf(route))
+					? " This director knows no worker that exports the contract."
+					: " The contract is not in this director's 'rpcnet.director.forward'.";
+		}
+		String similar = this.routes.similar(route);
+		return (similar != null) ? " The most similar route is '" + similar + "'." : "";
 	}
 
 	/**

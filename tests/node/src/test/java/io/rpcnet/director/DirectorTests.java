@@ -118,7 +118,9 @@ class DirectorTests {
 		assertThat(call(socket, "forwarded.Echo.say", "\"hi\"")).isEqualTo("\"hi\"");
 		assertThat(call(socket, "forwarded.Echo.fail", "\"hi\"")).contains("NOT_FOUND", "No hi");
 		assertThat(call(socket, "forwarded.Echo.nothing", "\"hi\"")).contains("UNIMPLEMENTED");
-		assertThat(call(socket, "other.Echo.say", "\"hi\"")).contains("UNIMPLEMENTED", "'other.Echo.say'");
+		assertThat(call(socket, "other.Echo.say", "\"hi\"")).contains("UNIMPLEMENTED", "'other.Echo.say'",
+				"not in this director's 'rpcnet.director.forward'");
+		assertThat(call(socket, "rpcnet.Catalog.service", "")).contains("similar route is 'rpcnet.Catalog.services'");
 		assertThat(call(socket, "rpcnet.Catalog.services", "")).contains("\"forwarded\":[\"forwarded.Echo\"]");
 		MeterRegistry meters = director.getBean(MeterRegistry.class);
 		assertThat(meters.get("rpc.requests")
@@ -144,6 +146,15 @@ class DirectorTests {
 			remote.say(remote.say("hi"));
 		}
 		assertThat(output).containsOnlyOnce("Calls to 'forwarded.Echo' have an affinity key");
+	}
+
+	@Test
+	@Tag("slow")
+	void whenNoWorkerHasExportedAContractThenTheErrorSaysSo() {
+		startWorker("one");
+		startWorker("two");
+		assertThat(call(connect(startDirector()), "forwarded.Other.say", "\"hi\"")).contains("UNIMPLEMENTED",
+				"knows no worker that exports the contract");
 	}
 
 	@Test

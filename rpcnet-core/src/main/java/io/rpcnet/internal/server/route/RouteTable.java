@@ -205,7 +205,8 @@ public final class RouteTable {
 		return RelaxedName.similar(route, others);
 	}
 
-	private static String contractOf(String route) {
+	/** Return the contract that a route names. */
+	public static String contractOf(String route) {
 		return route.substring(0, Math.max(0, route.lastIndexOf('.')));
 	}
 
