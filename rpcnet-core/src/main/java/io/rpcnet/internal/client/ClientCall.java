@@ -94,6 +94,9 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		TokenSource tokens = method.tokens();
 		CallToken token = (tokens != null) ? tokens.of(caller, reactor) : null;
 		tracking.check(method, caller, token, reactor);
+		if (given != null) {
+			method.warnings().checkThreadDeadline(method.contractMethod().route(), given);
+		}
 		RpcContext handled = caller.handled();
 		RpcContext chosen = method.callers().withValues(caller, (given != null) ? given : caller.options());
 		ClientMethod.Policy policy = method.policy().get();

@@ -1,10 +1,12 @@
 package io.rpcnet.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,8 @@ class HandlerContextArgumentTests {
 	private static final String OTHER_CALLER = "is called with the RpcContext of one call";
 
 	private static final String REPLACED = "whose deadline replaces the shorter timeout";
+
+	private static final String HIDDEN = "the deadline that was set with makeCurrent() does not apply";
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withFixedMembership();
@@ -94,6 +98,36 @@ class HandlerContextArgumentTests {
 	void deadlineOfADerivedContextIsReported(CapturedOutput output) {
 		handle((desk, context) -> desk.withinAMinute(context.mutate().affinity("ada").build()));
 		assertThat(output).containsOnlyOnce(REPLACED);
+	}
+
+	@Test
+	void earlierCaptureThatHidesTheDeadlineOfTheThreadIsReportedOnce(CapturedOutput output) {
+		RpcContext earlier = RpcContext.capture();
+		assertThat(inScopeOfAMinute(() -> Math.min(this.client.remaining(earlier), this.client.remaining(earlier))))
+			.isGreaterThan(Duration.ofMinutes(1).toMillis());
+		assertThat(output).containsOnlyOnce(HIDDEN);
+	}
+
+	@Test
+	void handlerContextThatHidesTheDeadlineOfTheThreadIsReported(CapturedOutput output) {
+		handle((desk, context) -> inScopeOfAMinute(() -> desk.remaining(context)));
+		assertThat(output).containsOnlyOnce(HIDDEN);
+	}
+
+	@Test
+	void deadlineThatIsCapturedOrChosenIsNotReported(CapturedOutput output) {
+		LongSupplier captured = () -> inScopeOfAMinute(() -> this.client.remaining(RpcContext.capture()));
+		assertThat(List.of(captured.getAsLong(), handle((desk, context) -> captured.getAsLong())))
+			.allMatch((remaining) -> remaining <= Duration.ofMinutes(1).toMillis());
+		inScopeOfAMinute(() -> this.client.remaining(RpcContext.ofDeadlineAfter(Duration.ofHours(1))));
+		handle((desk, context) -> desk.remaining(context) + desk.remaining(RpcContext.capture()));
+		assertThat(output).doesNotContain(HIDDEN);
+	}
+
+	private static long inScopeOfAMinute(LongSupplier call) {
+		try (RpcContext.Scope scope = RpcContext.ofDeadlineAfter(Duration.ofMinutes(1)).makeCurrent()) {
+			return call.getAsLong();
+		}
 	}
 
 	private long handle(BiFunction<Desk, RpcContext, Long> handler) {

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client.context;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -78,6 +79,8 @@ public final class ContextWarnings {
 
 	private final AtomicBoolean reportedTimeout = new AtomicBoolean();
 
+	private final AtomicBoolean reportedDeadline = new AtomicBoolean();
+
 	/**
 	 * Return whether a shared result lies between the current client call and the code
 	 * that has set the context of the thread.
@@ -106,6 +109,28 @@ public final class ContextWarnings {
 			logger.warn("'{}' is called with the RpcContext of one call, but takes its token and its RpcCallLocal "
 					+ "values from a thread or a subscriber that works for another call, or for none. Call RpcContext.capture() "
 					+ "in the handler and pass the result, or set 'rpcnet.client.token.relay-from=explicit'", route);
+		}
+	}
+
+	/**
+	 * Warn once if the argument of a call hides a deadline that the application has set
+	 * for the thread, unless the application has chosen a deadline for the argument.
+	 */
+	public void checkThreadDeadline(String route, RpcContext given) {
+		RpcContext current = this.reportedDeadline.get() ? null : RpcContext.current();
+		// Read before that of the argument, so that an equal deadline is not later
+		Duration ofThread = (current != null && current.peer() == null) ? current.remaining() : null;
+		if (ofThread == null) {
+			return;
+		}
+		Duration ofArgument = given.remaining();
+		boolean inherited = InternalRpcContext.inheritsDeadline(given) || InternalRpcContext.isCaptured(given);
+		boolean hidden = ofArgument == null || (inherited && ofArgument.compareTo(ofThread) > 0);
+		if (hidden && !this.reportedDeadline.getAndSet(true)) {
+			logger.warn(
+					"'{}' is called with an RpcContext argument, so the deadline that was set with makeCurrent() "
+							+ "does not apply. Call RpcContext.capture() after makeCurrent(), and pass the result",
+					route);
 		}
 	}
 
