@@ -1,7 +1,10 @@
 package io.rpcnet.cli.schema;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Set;
 
 import io.rpcnet.cli.json.Json;
 
@@ -13,17 +16,27 @@ public final class Constraints {
 	private static final List<String> KEYWORDS = List.of("minimum", "exclusiveMinimum", "maximum", "exclusiveMaximum",
 			"minLength", "maxLength", "pattern", "minItems", "maxItems", "minProperties", "maxProperties");
 
+	private static final int MAX_DEPTH = 20;
+
 	private Constraints() {
 	}
 
 	/**
-	 * Return the constraints of a value and its items, such as {@code minLength 3}.
+	 * Return the constraints of a value and of its items at any depth, such as
+	 * {@code minLength 3}.
 	 */
 	public static List<String> of(Schema type) {
 		List<String> constraints = direct(type);
-		direct(type.item()).forEach((constraint) -> constraints.add("each item: " + constraint));
-		direct(type.with(type.keyword("additionalProperties")))
-			.forEach((constraint) -> constraints.add("each value: " + constraint));
+		Set<Json> visited = Collections.newSetFromMap(new IdentityHashMap<>());
+		String path = "";
+		Schema content = type;
+		// A container may contain itself
+		while (visited.size() < MAX_DEPTH && visited.add(content.definition())) {
+			boolean list = !content.keyword("items").isNull();
+			path += list ? "each item: " : "each value: ";
+			content = list ? content.item() : content.with(content.keyword("additionalProperties"));
+			direct(content).stream().map(path::concat).forEach(constraints::add);
+		}
 		return constraints;
 	}
 

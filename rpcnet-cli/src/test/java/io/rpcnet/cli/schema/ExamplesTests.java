@@ -1,5 +1,6 @@
 package io.rpcnet.cli.schema;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,23 @@ class ExamplesTests {
 		Schema type = Schema.of(JsonReader.read("{" + keywords + "}"));
 		assertThat(Examples.of(type)).hasToString(example);
 		assertThat(Constraints.of(type)).hasToString(constraints);
+	}
+
+	@Test
+	void listsTheConstraintsOfNestedContainers() {
+		Schema type = Schema.of(JsonReader.read("""
+				{"type": "array", "items": {"type": "object", "maxProperties": 3,
+					"additionalProperties": {"type": "array", "items": {"type": "integer", "minimum": 1}}}}"""));
+		assertThat(Constraints.of(type)).containsExactly("each item: maxProperties 3",
+				"each item: each value: each item: minimum 1");
+	}
+
+	@Test
+	void listsTheConstraintsOfARecursiveContainerOnce() {
+		Schema type = Schema.of(JsonReader.read("""
+				{"$ref": "#/$defs/Tree",
+					"$defs": {"Tree": {"type": "array", "items": {"$ref": "#/$defs/Tree", "maxItems": 2}}}}"""));
+		assertThat(Constraints.of(type)).containsExactly("each item: maxItems 2");
 	}
 
 	@ParameterizedTest
