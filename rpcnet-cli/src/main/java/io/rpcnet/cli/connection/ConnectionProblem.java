@@ -85,7 +85,8 @@ final class ConnectionProblem {
 					? unavailable("The certificate of %s does not match the host name.".formatted(address),
 							"Use a host name from the certificate, or specify the cluster's CA with --ca.")
 					: unavailable("The certificate of %s is from a CA that is not trusted.".formatted(address),
-							"Specify the certificate authority (CA) of the cluster with --ca.");
+							"Specify the certificate authority (CA) of the cluster with --ca. "
+									+ "For a development node that sets 'rpcnet.dev.directory', set RPCNET_DEV_DIRECTORY instead.");
 		}
 		String message = String.valueOf(reason.getMessage());
 		if (message.contains(NOT_TLS)) {

@@ -238,7 +238,7 @@ class RpcNetCommandTests {
 		assertThat(CommandRun
 			.of("describe", "--to", port, "--certificate", directory.resolve("cert.pem").toString(), "--key",
 					directory.resolve("key.pem").toString())
-			.err()).contains("not trusted", "--ca");
+			.err()).contains("not trusted", "--ca", "RPCNET_DEV_DIRECTORY");
 	}
 
 	@Test

@@ -22,7 +22,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 	/** The fix if the queried nodes do not have a contract. */
 	public static final String MISSING_CONTRACT_ADVICE = "Run 'rpcnet describe' to list the contracts of the "
 			+ "queried nodes, and 'rpcnet' for those of all nodes. "
-			+ "If another node has the contract, connect to it with --to, or call it with --node. Only a director "
+			+ "If another node has the contract, connect to it with --to, or use 'rpcnet call --node'. Only a director "
 			+ "offers the contracts of other nodes: those in 'rpcnet.director.forward', unless all their workers are draining.";
 
 	/**

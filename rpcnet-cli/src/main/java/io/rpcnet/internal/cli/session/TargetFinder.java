@@ -142,9 +142,8 @@ public final class TargetFinder {
 					"several clusters are running locally; choose one with -c: " + String.join(", ", running.keySet()));
 		}
 		throw new CallFailedException("UNAVAILABLE",
-				"No node of this version is running in development mode on this machine.",
-				"Specify a node with --to host:port, or a cluster from %s with -c. Development nodes are looked up in %s."
-					.formatted(this.file, this.development.location()));
+				"No running development node of this version was found in %s.".formatted(this.development.location()),
+				"Specify a node with --to host:port, or a cluster from %s with -c.".formatted(this.file));
 	}
 
 }
