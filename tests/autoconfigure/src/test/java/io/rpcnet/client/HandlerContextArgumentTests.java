@@ -119,11 +119,15 @@ class HandlerContextArgumentTests {
 		LongSupplier captured = () -> inScopeOfAMinute(() -> this.client.remaining(RpcContext.capture()));
 		assertThat(List.of(captured.getAsLong(), handle((desk, context) -> captured.getAsLong())))
 			.allMatch((remaining) -> remaining <= Duration.ofMinutes(1).toMillis());
-		inScopeOfAMinute(() -> this.client.remaining(RpcContext.ofDeadlineAfter(Duration.ofHours(1))));
+		RpcContext chosen = RpcContext.capture().mutate().deadlineAfter(Duration.ofHours(1)).build();
+		inScopeOfAMinute(() -> this.client.remaining(chosen));
+		handle((desk, context) -> inScopeOfAMinute(
+				() -> desk.remaining(context.mutate().deadlineAfter(Duration.ofMinutes(2)).build())));
 		handle((desk, context) -> desk.remaining(context) + desk.remaining(RpcContext.capture()));
 		assertThat(output).doesNotContain(HIDDEN);
 	}
 
+	@SuppressWarnings("try")
 	private static long inScopeOfAMinute(LongSupplier call) {
 		try (RpcContext.Scope scope = RpcContext.ofDeadlineAfter(Duration.ofMinutes(1)).makeCurrent()) {
 			return call.getAsLong();

@@ -118,18 +118,17 @@ public final class ContextWarnings {
 	 */
 	public void checkThreadDeadline(String route, RpcContext given) {
 		RpcContext current = this.reportedDeadline.get() ? null : RpcContext.current();
-		// Read before that of the argument, so that an equal deadline is not later
+		// Read first, so that an equal deadline of the argument does not seem later
 		Duration ofThread = (current != null && current.peer() == null) ? current.remaining() : null;
 		if (ofThread == null) {
 			return;
 		}
 		Duration ofArgument = given.remaining();
-		boolean inherited = InternalRpcContext.inheritsDeadline(given) || InternalRpcContext.isCaptured(given);
-		boolean hidden = ofArgument == null || (inherited && ofArgument.compareTo(ofThread) > 0);
+		boolean hidden = ofArgument == null
+				|| (InternalRpcContext.inheritsDeadline(given) && ofArgument.compareTo(ofThread) > 0);
 		if (hidden && !this.reportedDeadline.getAndSet(true)) {
-			logger.warn(
-					"'{}' is called with an RpcContext argument, so the deadline that was set with makeCurrent() "
-							+ "does not apply. Call RpcContext.capture() after makeCurrent(), and pass the result",
+			logger.warn("'{}' is called with an RpcContext argument, so the deadline that was set with makeCurrent() "
+					+ "does not apply. Pass context.mutate().deadlineAfter(time).build() as the argument instead",
 					route);
 		}
 	}
