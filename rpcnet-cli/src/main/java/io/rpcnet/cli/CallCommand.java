@@ -84,7 +84,7 @@ record CallCommand(Session session) {
 		byte[] response = responses.take(timeout);
 		while (response != null) {
 			print(response, method.response());
-			// As for typed clients, the timeout applies only to a stream's first item
+			// The node ends a stream when the timeout of the request has passed
 			response = responses.take(method.isStream() ? null : timeout);
 		}
 	}
