@@ -121,8 +121,9 @@ class RollingUpdateIT {
 	void versionWhoseHandlerFailsIsTakenBackByAnUpdateToTheOldOne() throws Exception {
 		String before = nodes.get("worker-1").version();
 		Result result = updateToBroken(UpdatedNode.LACKS_CLASS);
+		// A scrape during a call may count it in only one of the two counters
 		assertThat(result.err()).containsPattern(
-				"stopped at worker-1: (\\d+) of \\1 calls failed \\(100.0 %, baseline 0.0 %\\)\nFailures by type: internal \\d")
+				"stopped at worker-1: \\d+ of \\d+ calls failed \\([\\d.]+ %, baseline 0.0 %\\)\nFailures by type: internal \\d")
 			.contains("worker-1 was drained");
 		// The queried director learns the state by gossip
 		await().atMost(Duration.ofMinutes(1))
