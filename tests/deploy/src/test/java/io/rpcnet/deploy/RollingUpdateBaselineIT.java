@@ -1,5 +1,7 @@
 package io.rpcnet.deploy;
 
+import java.util.List;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -17,7 +19,6 @@ class RollingUpdateBaselineIT {
 			at() { :; }
 			must_ask() { :; }
 			say() { printf '%s\\n' "$*"; }
-			eval "$(sed -n '/^calls() (/,/^)/p' "$0")"
 			body=$1
 			calls node
 			""";
@@ -29,10 +30,8 @@ class RollingUpdateBaselineIT {
 				process_uptime_seconds %d.0
 				rpc_requests_total{service="text.WordCount",side="server"} 200.0
 				""".formatted(uptime);
-		ProcessBuilder shell = new ProcessBuilder("sh", "-c", CALLS,
-				Script.DIRECTORY.resolve("rolling-update").toString(), metrics);
-		shell.environment().put("LC_ALL", "C");
-		assertThat(Script.result(shell.start()).out()).startsWith("text.WordCount 200 0 " + rate);
+		assertThat(Script.runFunctions("rolling-update", List.of("calls"), CALLS, metrics).out())
+			.startsWith("text.WordCount 200 0 " + rate);
 	}
 
 	private static String startup(String phase, Integer seconds) {

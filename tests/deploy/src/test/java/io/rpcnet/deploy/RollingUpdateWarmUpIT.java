@@ -1,5 +1,7 @@
 package io.rpcnet.deploy;
 
+import java.util.List;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,7 +16,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RollingUpdateWarmUpIT {
 
 	private static final String WATCH = """
-			eval "$(sed -n '/^problem_of_calls() {/,/^}/p; /^watch_calls() {/,/^}/p' "$0")"
 			time=0 watch=5 role=worker label=w1 id=2 new_id=2 record='shop.Stock 9000 0 100' firstCall=$1
 			now() { echo "$time"; }
 			sleep() { time=$((time + $1)); }
@@ -29,9 +30,9 @@ class RollingUpdateWarmUpIT {
 	@ParameterizedTest
 	@CsvSource({ "0, w1: 500 calls", "10, w1: 100 calls", "60, stopped after 30 s: it handled 0 calls" })
 	void workerHasThirtySecondsToReceiveItsFirstCall(String secondsToFirstCall, String outcome) throws Exception {
-		ProcessBuilder shell = new ProcessBuilder("sh", "-c", WATCH,
-				Script.DIRECTORY.resolve("rolling-update").toString(), secondsToFirstCall);
-		assertThat(Script.result(shell.start()).out()).startsWith(outcome);
+		List<String> functions = List.of("problem_of_calls", "watch_calls");
+		assertThat(Script.runFunctions("rolling-update", functions, WATCH, secondsToFirstCall).out())
+			.startsWith(outcome);
 	}
 
 }

@@ -66,6 +66,27 @@ public final class Script {
 		return builder.start();
 	}
 
+	/**
+	 * Run commands that call single functions of a script.
+	 * @param script its name in {@link #DIRECTORY}
+	 * @param functions the functions to define, each of which ends at the start of a line
+	 * @param commands the commands
+	 * @param argument the value of {@code $1}
+	 * @return what the commands did
+	 */
+	public static Result runFunctions(String script, List<String> functions, String commands, String argument)
+			throws Exception {
+		String source = Files.readString(DIRECTORY.resolve(script));
+		StringBuilder program = new StringBuilder();
+		for (String function : functions) {
+			Pattern definition = Pattern.compile("(?ms)^%s\\(\\) .*?^[})]\n".formatted(function));
+			program.append(definition.matcher(source).results().findFirst().orElseThrow().group());
+		}
+		ProcessBuilder shell = new ProcessBuilder("sh", "-c", program + commands, script, argument);
+		shell.environment().put("LC_ALL", "C");
+		return result(shell.start());
+	}
+
 	public static Result result(Process process) throws Exception {
 		String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);
