@@ -11,6 +11,7 @@ import io.rpcnet.cli.connection.CallFailedException;
 import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.call.DrainingWorkers;
+import io.rpcnet.internal.cli.call.MethodName;
 import io.rpcnet.internal.cli.call.MethodPrinter;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
@@ -84,10 +85,10 @@ record DescribeCommand(Session session) {
 		try (NodeClient node = this.session.target().connect(address)) {
 			// A name with a dot may be that of a contract or of a method
 			List<Json> methods = Catalog.of(node, name).methods();
-			int end = name.lastIndexOf('.');
-			if (methods.isEmpty() && end > 0) {
-				List<Json> all = Catalog.of(node, name.substring(0, end)).methods();
-				methods = all.stream().filter((method) -> method.text("name").equals(name.substring(end + 1))).toList();
+			MethodName parts = MethodName.of(name);
+			if (methods.isEmpty() && !parts.contract().isEmpty()) {
+				List<Json> all = Catalog.of(node, parts.contract()).methods();
+				methods = all.stream().filter((method) -> method.text("name").equals(parts.method())).toList();
 			}
 			CallFailedException draining = methods.isEmpty() ? DrainingWorkers.find(node, name, 0) : null;
 			if (draining != null) {

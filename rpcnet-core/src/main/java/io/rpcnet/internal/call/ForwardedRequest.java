@@ -3,6 +3,7 @@ package io.rpcnet.internal.call;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.rpcnet.internal.contract.RouteParts;
 import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -41,8 +42,7 @@ public record ForwardedRequest(CallMetadata metadata, String dataMimeType, Beare
 	 * @return the route without the method
 	 */
 	public String contract() {
-		String route = this.metadata.route();
-		return route.substring(0, Math.max(0, route.lastIndexOf('.')));
+		return RouteParts.contract(this.metadata.route());
 	}
 
 }

@@ -13,6 +13,7 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.contract.RouteParts;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
@@ -82,7 +83,7 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 
 	private static void check(@Nullable ValueCodec codec, boolean reading, String route) {
 		if (codec instanceof JacksonCodec jackson) {
-			String contract = route.substring(0, route.lastIndexOf('.'));
+			String contract = RouteParts.contract(route);
 			String obstacle = jackson.obstacle(reading);
 			if (obstacle != null && jackson.format.application().isNewObstacle(contract, obstacle)) {
 				StartupWarning.UNUSABLE_TYPE.reportFor(contract, logger, "Calls to '{}' will fail. {}", route,

@@ -41,7 +41,7 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * @return the route without the method
 	 */
 	public String service() {
-		return this.route.substring(0, this.route.lastIndexOf('.'));
+		return RouteParts.contract(this.route);
 	}
 
 	/**
@@ -49,7 +49,7 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * @return the end of the route
 	 */
 	public String name() {
-		return this.route.substring(this.route.lastIndexOf('.') + 1);
+		return RouteParts.method(this.route);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.RouteParts;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.CallGate;
@@ -114,7 +115,7 @@ final class CallAdmission {
 
 	private String hint(String route) {
 		if (this.forwarder != null && !this.routes.hasContractOf(route)) {
-			return this.forwarder.isForwarded(RouteTable.contractOf(route))
+			return this.forwarder.isForwarded(RouteParts.contract(route))
 					? " This director knows no worker that exports the contract."
 					: " The contract is not in this director's 'rpcnet.director.forward'.";
 		}

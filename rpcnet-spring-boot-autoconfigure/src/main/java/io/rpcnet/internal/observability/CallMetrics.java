@@ -18,6 +18,7 @@ import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.RouteParts;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -75,11 +76,10 @@ public final class CallMetrics
 
 	@Override
 	public void rejected(RejectedCall call) {
-		int dot = call.route().lastIndexOf('.');
 		Counter.builder("rpc.refusals")
 			.description("Calls that the caller is not authorized to make")
-			.tag("service", call.route().substring(0, dot))
-			.tag("method", call.route().substring(dot + 1))
+			.tag("service", RouteParts.contract(call.route()))
+			.tag("method", RouteParts.method(call.route()))
 			.tag("type", call.status().name().toLowerCase(Locale.ROOT))
 			.tag("enforced", Boolean.toString(call.enforced()))
 			.register(this.registry)

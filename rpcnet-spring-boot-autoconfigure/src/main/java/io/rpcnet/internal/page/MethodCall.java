@@ -2,6 +2,8 @@ package io.rpcnet.internal.page;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.contract.RouteParts;
+
 /**
  * A call from the form of the web UI.
  *
@@ -13,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record MethodCall(String route, int version, boolean stream, @Nullable String arguments) {
 
 	String contract() {
-		return this.route.substring(0, Math.max(0, this.route.lastIndexOf('.')));
+		return RouteParts.contract(this.route);
 	}
 
 }

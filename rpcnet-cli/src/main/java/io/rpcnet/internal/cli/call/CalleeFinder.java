@@ -33,12 +33,12 @@ final class CalleeFinder {
 	 * @param version the version of the contract, or 0 for the newest
 	 */
 	CalleeFinder(String route, int version) {
-		int end = route.lastIndexOf('.');
-		if (end <= 0 || end == route.length() - 1) {
+		MethodName name = MethodName.of(route);
+		if (name.contract().isEmpty() || name.method().isEmpty()) {
 			throw new UsageException("'%s' is not a valid method name; expected contract.method".formatted(route));
 		}
 		this.route = route;
-		this.contract = route.substring(0, end);
+		this.contract = name.contract();
 		this.version = version;
 	}
 

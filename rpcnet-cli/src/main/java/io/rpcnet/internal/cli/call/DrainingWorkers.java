@@ -43,7 +43,7 @@ public final class DrainingWorkers {
 	}
 
 	private static boolean exports(Json member, String name, int version) {
-		List<String> names = List.of(name, name.substring(0, Math.max(0, name.lastIndexOf('.'))));
+		List<String> names = List.of(name, MethodName.of(name).contract());
 		return member.stream("contracts")
 			.anyMatch((contract) -> names.contains(contract.text("name"))
 					&& (version == 0 || contract.number("version") == version));

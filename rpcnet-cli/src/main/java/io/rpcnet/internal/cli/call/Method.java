@@ -75,7 +75,7 @@ public record Method(String route, int version, String interaction, List<Paramet
 	 * Return the name without the contract.
 	 */
 	String name() {
-		return this.route.substring(this.route.lastIndexOf('.') + 1);
+		return MethodName.of(this.route).method();
 	}
 
 	/**

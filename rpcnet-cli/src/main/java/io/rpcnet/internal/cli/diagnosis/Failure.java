@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.call.MethodName;
 
 /**
  * Equal failures that one node has recorded, as its {@code RecentReport} describes them.
@@ -176,11 +177,7 @@ final class Failure {
 	}
 
 	String contract() {
-		return contractOf(this.route);
-	}
-
-	private static String contractOf(String route) {
-		return route.substring(0, Math.max(0, route.lastIndexOf('.')));
+		return MethodName.of(this.route).contract();
 	}
 
 	/**
@@ -203,7 +200,7 @@ final class Failure {
 		if (this.subject.equals(QueueEvidence.ADAPTIVE_LIMIT) || METHOD_LIMIT.matcher(this.subject).find()) {
 			return route;
 		}
-		return this.subject.contains(".contracts") ? contractOf(route) : "";
+		return this.subject.contains(".contracts") ? MethodName.of(route).contract() : "";
 	}
 
 	boolean hasEnded() {

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.balancer.node;
 
+import io.rpcnet.internal.contract.RouteParts;
+
 /**
  * A method that a node may have.
  *
@@ -15,7 +17,7 @@ public record NodeMethod(String route, int version) {
 
 	/** Return what stands for the contract of this method. */
 	NodeMethod any() {
-		return any(this.route.substring(0, Math.max(0, this.route.lastIndexOf('.'))));
+		return any(RouteParts.contract(this.route));
 	}
 
 }

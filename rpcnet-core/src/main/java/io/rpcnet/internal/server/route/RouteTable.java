@@ -27,6 +27,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.internal.contract.NonBlockingMethods;
+import io.rpcnet.internal.contract.RouteParts;
 import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.internal.export.ServiceBean;
@@ -197,17 +198,12 @@ public final class RouteTable {
 	 * Return a similar route of the same contract, or null if there is none.
 	 */
 	public @Nullable String similar(String route) {
-		String contract = contractOf(route) + ".";
+		String contract = RouteParts.contract(route) + ".";
 		List<String> others = this.routes.keySet()
 			.stream()
 			.filter((other) -> other.startsWith(contract) && !other.equals(route))
 			.toList();
 		return RelaxedName.similar(route, others);
-	}
-
-	/** Return the contract that a route names. */
-	public static String contractOf(String route) {
-		return route.substring(0, Math.max(0, route.lastIndexOf('.')));
 	}
 
 	/**
@@ -218,7 +214,7 @@ public final class RouteTable {
 		if (this.routes.containsKey(route) || Contract.isBuiltIn(route)) {
 			return true;
 		}
-		String contract = contractOf(route);
+		String contract = RouteParts.contract(route);
 		return this.contracts.stream().anyMatch((own) -> own.name().equals(contract));
 	}
 
