@@ -48,7 +48,7 @@
 				<includes>
 					<include>runbooks.adoc</include>
 				</includes>
-				<targetPath>io/rpcnet/cli/page</targetPath>
+				<targetPath>io/rpcnet/internal/cli/page</targetPath>
 			</resource>
 		</resources>
 		<plugins>

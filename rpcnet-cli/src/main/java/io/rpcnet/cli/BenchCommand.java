@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Callee;
 import io.rpcnet.internal.cli.call.Method;
 import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Frame;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.Measurement;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.ShutdownGuard;

@@ -5,15 +5,15 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Answers;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Connection;
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.schema.Schema;
 import io.rpcnet.internal.cli.call.Callee;
 import io.rpcnet.internal.cli.call.ChannelInput;
 import io.rpcnet.internal.cli.call.Method;
 import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.connection.Answers;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Connection;
+import io.rpcnet.internal.cli.connection.Frame;
+import io.rpcnet.internal.cli.schema.Schema;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.UsageException;
 

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeMessages;
 import io.rpcnet.internal.cli.session.Session;

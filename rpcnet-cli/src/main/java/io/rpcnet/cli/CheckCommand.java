@@ -7,11 +7,11 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
 import io.rpcnet.internal.cli.diagnosis.DiagnosisQuery;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.Check;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.MissingViews;

@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Trace;
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.call.NamedNode;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Trace;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Target;
 import io.rpcnet.internal.cli.session.TargetFinder;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.CallFailedException;
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.Option;
 import io.rpcnet.internal.cli.terminal.UsageException;

@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
 import io.rpcnet.internal.cli.call.DrainingWorkers;
 import io.rpcnet.internal.cli.call.MethodName;
 import io.rpcnet.internal.cli.call.MethodPrinter;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;

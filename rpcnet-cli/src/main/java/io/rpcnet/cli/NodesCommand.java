@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.CallFlows;
 import io.rpcnet.internal.cli.report.CallStatistics;
 import io.rpcnet.internal.cli.report.ClusterChecks;

@@ -3,13 +3,13 @@ package io.rpcnet.cli;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-import io.rpcnet.cli.connection.Answers;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.internal.cli.call.Callee;
 import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.connection.Answers;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Frame;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.page.CallResult;
 import io.rpcnet.internal.cli.session.Target;
 
 /**

@@ -5,12 +5,12 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.page.ClusterCatalog;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
 import io.rpcnet.internal.cli.diagnosis.DiagnosisQuery;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.page.ClusterCatalog;
 import io.rpcnet.internal.cli.session.CurrentTarget;
 import io.rpcnet.internal.cli.session.DevelopmentNodes;
 import io.rpcnet.internal.cli.session.Homes;

@@ -8,11 +8,11 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.page.ClusterPage;
-import io.rpcnet.cli.page.Runbooks;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.page.ClusterPage;
+import io.rpcnet.internal.cli.page.Runbooks;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.MissingViews;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;

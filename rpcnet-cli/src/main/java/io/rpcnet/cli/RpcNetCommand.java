@@ -11,9 +11,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.schema.InvalidValueException;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.schema.InvalidValueException;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.StandardOutput;

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.CallerRates.Rate;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
 import io.rpcnet.internal.cli.diagnosis.DiagnosisQuery;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.Check;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.NodeCalls;

@@ -21,11 +21,11 @@ import org.springframework.core.env.Environment;
 import org.springframework.web.filter.reactive.ServerWebExchangeContextFilter;
 
 import io.rpcnet.audit.AuditTrailAutoConfiguration;
-import io.rpcnet.cli.page.ClusterPage;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.cli.page.ClusterPage;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.diagnosis.RecentCalls;

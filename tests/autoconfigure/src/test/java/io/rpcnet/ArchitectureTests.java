@@ -45,7 +45,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import reactor.core.scheduler.Scheduler;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.thread.RpcThreads;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -78,8 +78,9 @@ class ArchitectureTests {
 	 * all other layers, because the CLI depends only on the JDK.
 	 */
 	private static final List<Set<String>> CLI_LAYERS = List.of(Set.of("cli"), Set.of("internal.cli.diagnosis"),
-			Set.of("internal.cli.report"), Set.of("internal.cli.call", "cli.page"), Set.of("internal.cli.session"),
-			Set.of("internal.cli.terminal", "cli.input"), Set.of("cli.connection", "cli.schema"), Set.of("cli.json"));
+			Set.of("internal.cli.report"), Set.of("internal.cli.call", "internal.cli.page"),
+			Set.of("internal.cli.session"), Set.of("internal.cli.terminal", "internal.cli.input"),
+			Set.of("internal.cli.connection", "internal.cli.schema"), Set.of("internal.cli.json"));
 
 	/** The factories that may look up beans, and the component that each assembles. */
 	private static final Set<String> FACTORIES = namesIn("""

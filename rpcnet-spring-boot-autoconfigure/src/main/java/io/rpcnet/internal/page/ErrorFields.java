@@ -4,8 +4,8 @@ import io.rsocket.RSocketErrorException;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
 
 /**
  * Converts a failure to the JSON of an ERROR frame.

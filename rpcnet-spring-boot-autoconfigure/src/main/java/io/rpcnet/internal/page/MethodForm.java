@@ -12,13 +12,13 @@ import reactor.core.publisher.Signal;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.page.CallResult;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.ExcludedNodeException;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.call.Payload;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.page.CallResult;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.NoticeReader;
 import io.rpcnet.internal.log.Printable;

@@ -5,9 +5,9 @@ import java.time.Duration;
 
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.page.ClusterCatalog;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.page.ClusterCatalog;
 import io.rpcnet.internal.cluster.CatalogRequests;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.view.Member;

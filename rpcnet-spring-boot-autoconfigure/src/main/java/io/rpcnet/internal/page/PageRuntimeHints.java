@@ -14,7 +14,7 @@ public final class PageRuntimeHints implements RuntimeHintsRegistrar {
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		for (String extension : List.of("html", "css", "js", "adoc")) {
-			hints.resources().registerPattern("io/rpcnet/cli/page/*." + extension);
+			hints.resources().registerPattern("io/rpcnet/internal/cli/page/*." + extension);
 		}
 	}
 

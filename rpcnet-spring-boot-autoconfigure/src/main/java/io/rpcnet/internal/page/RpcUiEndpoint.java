@@ -10,7 +10,7 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
-import io.rpcnet.cli.page.ClusterPage;
+import io.rpcnet.internal.cli.page.ClusterPage;
 import io.rpcnet.internal.operations.Requester;
 
 /**

@@ -14,12 +14,12 @@ import org.springframework.util.MimeType;
 import org.springframework.util.MimeTypeUtils;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.page.ClusterPage;
-import io.rpcnet.cli.page.Runbooks;
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.cli.diagnosis.Diagnosis;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.page.ClusterPage;
+import io.rpcnet.internal.cli.page.Runbooks;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.Requester;
 import io.rpcnet.internal.operations.view.Member;

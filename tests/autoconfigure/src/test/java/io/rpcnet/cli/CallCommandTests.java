@@ -32,8 +32,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 
 import io.rpcnet.NodesExtension;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
 import io.rpcnet.internal.cli.terminal.Terminal;
 import io.rpcnet.transport.RpcServer;
 

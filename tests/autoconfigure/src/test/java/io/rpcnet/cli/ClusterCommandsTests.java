@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.json.JsonReader;
 import io.rpcnet.internal.cli.terminal.Terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -7,13 +7,13 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.CallOptions;
-import io.rpcnet.cli.connection.Connection;
-import io.rpcnet.cli.connection.RequestMetadata;
-import io.rpcnet.cli.connection.Trace;
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.CallOptions;
+import io.rpcnet.internal.cli.connection.Connection;
+import io.rpcnet.internal.cli.connection.RequestMetadata;
+import io.rpcnet.internal.cli.connection.Trace;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.session.Target;

@@ -7,11 +7,11 @@ import java.util.TreeSet;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.CallOptions;
-import io.rpcnet.cli.connection.Connection;
-import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.CallOptions;
+import io.rpcnet.internal.cli.connection.Connection;
+import io.rpcnet.internal.cli.connection.Trace;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Target;
 import io.rpcnet.internal.cli.terminal.UsageException;

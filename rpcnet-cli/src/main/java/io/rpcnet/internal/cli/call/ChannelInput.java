@@ -6,16 +6,16 @@ import java.util.Queue;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Answers;
-import io.rpcnet.cli.connection.Connection;
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.input.ItemReader;
-import io.rpcnet.cli.input.Source;
-import io.rpcnet.cli.input.Words;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.schema.InvalidValueException;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.Validator;
+import io.rpcnet.internal.cli.connection.Answers;
+import io.rpcnet.internal.cli.connection.Connection;
+import io.rpcnet.internal.cli.connection.Frame;
+import io.rpcnet.internal.cli.input.ItemReader;
+import io.rpcnet.internal.cli.input.Source;
+import io.rpcnet.internal.cli.input.Words;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.schema.InvalidValueException;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.Validator;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.UsageException;
 

@@ -8,14 +8,14 @@ import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.input.Words;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.Schema.Kind;
-import io.rpcnet.cli.schema.SealedType;
-import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.call.Method.Parameter;
+import io.rpcnet.internal.cli.input.Words;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.Schema.Kind;
+import io.rpcnet.internal.cli.schema.SealedType;
+import io.rpcnet.internal.cli.schema.Validator;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

@@ -6,8 +6,8 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.input.Source;
-import io.rpcnet.cli.input.Words;
+import io.rpcnet.internal.cli.input.Source;
+import io.rpcnet.internal.cli.input.Words;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Terminal;
 import io.rpcnet.internal.cli.terminal.UsageException;

@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.json.Printable;
-import io.rpcnet.cli.schema.Examples;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.Schema.Kind;
 import io.rpcnet.internal.cli.call.Method.Parameter;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.json.Printable;
+import io.rpcnet.internal.cli.schema.Examples;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.Schema.Kind;
 
 /**
  * Writes an {@code rpcnet call} line for a POSIX shell. Names and values come from the

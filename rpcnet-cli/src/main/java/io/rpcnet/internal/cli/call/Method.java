@@ -5,10 +5,10 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.TypeNames;
-import io.rpcnet.cli.schema.Validator;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.TypeNames;
+import io.rpcnet.internal.cli.schema.Validator;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

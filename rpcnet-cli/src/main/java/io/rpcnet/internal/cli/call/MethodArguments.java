@@ -6,16 +6,16 @@ import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.input.Assignment;
-import io.rpcnet.cli.input.Spelling;
-import io.rpcnet.cli.input.ValueAssembler;
-import io.rpcnet.cli.input.Words;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.schema.InvalidValueException;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.Schema.Kind;
-import io.rpcnet.cli.schema.Validator;
 import io.rpcnet.internal.cli.call.Method.Parameter;
+import io.rpcnet.internal.cli.input.Assignment;
+import io.rpcnet.internal.cli.input.Spelling;
+import io.rpcnet.internal.cli.input.ValueAssembler;
+import io.rpcnet.internal.cli.input.Words;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.schema.InvalidValueException;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.Schema.Kind;
+import io.rpcnet.internal.cli.schema.Validator;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

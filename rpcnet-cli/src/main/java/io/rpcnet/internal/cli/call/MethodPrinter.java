@@ -3,11 +3,11 @@ package io.rpcnet.internal.cli.call;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.schema.Constraints;
-import io.rpcnet.cli.schema.Definitions;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.TypeNames;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.schema.Constraints;
+import io.rpcnet.internal.cli.schema.Definitions;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.TypeNames;
 
 /**
  * Describes methods for people: their signatures, the types that they use, and an example

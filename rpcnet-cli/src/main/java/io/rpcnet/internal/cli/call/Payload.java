@@ -6,12 +6,12 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.schema.InvalidValueException;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.Validator;
+import io.rpcnet.internal.cli.connection.Frame;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.schema.InvalidValueException;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.Validator;
 import io.rpcnet.internal.cli.session.Session;
 
 /**

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.diagnosis.Problem.Level;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.Check;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.MissingViews;

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.MethodName;
+import io.rpcnet.internal.cli.json.Json;
 
 /**
  * Equal failures that one node has recorded, as its {@code RecentReport} describes them.

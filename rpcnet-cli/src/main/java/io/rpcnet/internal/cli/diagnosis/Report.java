@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.MissingViews;
 
 /**

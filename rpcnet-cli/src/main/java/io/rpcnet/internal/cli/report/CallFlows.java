@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.terminal.Table;
 

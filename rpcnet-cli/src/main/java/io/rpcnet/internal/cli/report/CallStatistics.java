@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 
 /**
  * How many calls there were, how many failed, and how long they took.

@@ -3,7 +3,7 @@ package io.rpcnet.internal.cli.report;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 
 /**
  * A check of a cluster, with its findings.

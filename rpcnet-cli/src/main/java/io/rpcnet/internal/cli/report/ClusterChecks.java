@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.terminal.Times;
 

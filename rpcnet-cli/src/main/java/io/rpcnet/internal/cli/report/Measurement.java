@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Receiver;
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Receiver;
+import io.rpcnet.internal.cli.json.Json;
 
 /**
  * Counts the calls of a measurement, and how long they took.

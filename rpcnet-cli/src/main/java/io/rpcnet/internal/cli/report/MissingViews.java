@@ -3,7 +3,7 @@ package io.rpcnet.internal.cli.report;
 import java.util.List;
 import java.util.function.Predicate;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 
 /**
  * Explains which nodes a check could not see.

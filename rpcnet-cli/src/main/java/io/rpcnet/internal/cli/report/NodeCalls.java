@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.terminal.Times;
 
 /**

@@ -3,10 +3,10 @@ package io.rpcnet.internal.cli.report;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.json.Json;
 import io.rpcnet.internal.cli.call.Catalog;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.Session;
 import io.rpcnet.internal.cli.terminal.Table;

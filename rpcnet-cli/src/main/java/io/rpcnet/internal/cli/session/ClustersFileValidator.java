@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 
-import io.rpcnet.cli.input.Spelling;
+import io.rpcnet.internal.cli.input.Spelling;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-import io.rpcnet.cli.input.UnicodeReader;
+import io.rpcnet.internal.cli.input.UnicodeReader;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

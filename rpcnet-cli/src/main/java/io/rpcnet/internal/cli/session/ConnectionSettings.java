@@ -4,9 +4,9 @@ import java.nio.file.Path;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.ClientCertificate;
-import io.rpcnet.cli.connection.KeyFile;
-import io.rpcnet.cli.connection.Tls;
+import io.rpcnet.internal.cli.connection.ClientCertificate;
+import io.rpcnet.internal.cli.connection.KeyFile;
+import io.rpcnet.internal.cli.connection.Tls;
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.UsageException;
 

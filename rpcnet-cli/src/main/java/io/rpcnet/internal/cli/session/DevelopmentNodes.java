@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.Address;
 
 /**
  * Finds the nodes of this user that run in development mode on this machine, and their

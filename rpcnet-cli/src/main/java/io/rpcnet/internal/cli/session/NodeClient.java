@@ -7,13 +7,13 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Answers;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Connection;
-import io.rpcnet.cli.connection.Frame;
-import io.rpcnet.cli.connection.RequestMetadata;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.connection.Answers;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Connection;
+import io.rpcnet.internal.cli.connection.Frame;
+import io.rpcnet.internal.cli.connection.RequestMetadata;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
 
 /**
  * Calls the built-in services of a connected node.

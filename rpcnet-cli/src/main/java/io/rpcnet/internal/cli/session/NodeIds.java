@@ -1,6 +1,6 @@
 package io.rpcnet.internal.cli.session;
 
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.json.Json;
 
 /**
  * Interprets the ids that a cluster reports for its nodes.

@@ -7,12 +7,12 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Connection;
-import io.rpcnet.cli.connection.Tls;
-import io.rpcnet.cli.connection.Trace;
-import io.rpcnet.cli.json.Json;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Connection;
+import io.rpcnet.internal.cli.connection.Tls;
+import io.rpcnet.internal.cli.connection.Trace;
+import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.rpcnet.cli.connection.Address;
-import io.rpcnet.cli.connection.CallFailedException;
-import io.rpcnet.cli.connection.Trace;
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.Trace;
 import io.rpcnet.internal.cli.terminal.CommandLine;
 import io.rpcnet.internal.cli.terminal.Terminal;
 import io.rpcnet.internal.cli.terminal.UsageException;

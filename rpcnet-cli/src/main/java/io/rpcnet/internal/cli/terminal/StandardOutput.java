@@ -8,7 +8,7 @@ import java.nio.channels.Pipe;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.cli.connection.CallFailedException;
+import io.rpcnet.internal.cli.connection.CallFailedException;
 
 /**
  * Standard output that fails the command if results are lost, as on a full disk. A

@@ -3,7 +3,7 @@ package io.rpcnet.internal.cli.terminal;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.rpcnet.cli.json.Printable;
+import io.rpcnet.internal.cli.json.Printable;
 
 /**
  * Rows with columns as wide as their longest cell.

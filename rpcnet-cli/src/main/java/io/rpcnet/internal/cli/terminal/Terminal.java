@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.Printable;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.Printable;
 
 /**
  * Where the command reads and writes. Results go to standard output, everything else to

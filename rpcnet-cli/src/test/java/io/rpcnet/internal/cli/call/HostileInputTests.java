@@ -11,14 +11,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-import io.rpcnet.cli.input.ItemReader;
-import io.rpcnet.cli.input.Source;
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.schema.InvalidValueException;
-import io.rpcnet.cli.schema.Schema;
-import io.rpcnet.cli.schema.TypeNames;
-import io.rpcnet.cli.schema.Validator;
+import io.rpcnet.internal.cli.input.ItemReader;
+import io.rpcnet.internal.cli.input.Source;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.schema.InvalidValueException;
+import io.rpcnet.internal.cli.schema.Schema;
+import io.rpcnet.internal.cli.schema.TypeNames;
+import io.rpcnet.internal.cli.schema.Validator;
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
-import io.rpcnet.cli.page.Runbooks;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
+import io.rpcnet.internal.cli.page.Runbooks;
 import io.rpcnet.internal.cli.report.Check;
 
 import static org.assertj.core.api.Assertions.assertThat;

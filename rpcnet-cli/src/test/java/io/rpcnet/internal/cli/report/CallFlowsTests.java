@@ -5,8 +5,8 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 
-import io.rpcnet.cli.json.Json;
-import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.json.Json;
+import io.rpcnet.internal.cli.json.JsonReader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

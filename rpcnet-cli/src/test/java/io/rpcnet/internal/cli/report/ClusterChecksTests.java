@@ -2,7 +2,7 @@ package io.rpcnet.internal.cli.report;
 
 import org.junit.jupiter.api.Test;
 
-import io.rpcnet.cli.json.JsonReader;
+import io.rpcnet.internal.cli.json.JsonReader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

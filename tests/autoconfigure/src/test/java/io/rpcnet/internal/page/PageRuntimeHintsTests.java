@@ -13,16 +13,17 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class PageRuntimeHintsTests {
 
+	private static final String DIRECTORY = "io/rpcnet/internal/cli/page/";
+
 	@Test
 	void everyResourceOfThePageIsRegistered() throws Exception {
 		RuntimeHints hints = new RuntimeHints();
 		new PageRuntimeHints().registerHints(hints, null);
-		assertThat(new PathMatchingResourcePatternResolver().getResources("classpath*:io/rpcnet/cli/page/*.*"))
+		assertThat(new PathMatchingResourcePatternResolver().getResources("classpath*:" + DIRECTORY + "*.*"))
 			.extracting(Resource::getFilename)
 			.contains("page.html", "runbooks.adoc")
 			.filteredOn((name) -> !name.endsWith(".class"))
-			.allMatch(
-					(name) -> RuntimeHintsPredicates.resource().forResource("io/rpcnet/cli/page/" + name).test(hints));
+			.allMatch((name) -> RuntimeHintsPredicates.resource().forResource(DIRECTORY + name).test(hints));
 	}
 
 }
