@@ -55,11 +55,10 @@ record ChildNodeCheck(ConfigurableListableBeanFactory child) {
 	}
 
 	private static void warn(String properties, String part, String consequence) {
-		StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-			.reportFor(properties, logger,
-					"The node of this child context uses the {} of a parent context, so {}. "
-							+ "Run the node in the parent, or remove @EnableAutoConfiguration from the parent",
-					part, consequence);
+		StartupWarning.INEFFECTIVE_PROPERTY.reportFor(properties, logger,
+				"The node of this child context uses the {} of a parent context, so {}. "
+						+ "Run the node in the parent, or remove @EnableAutoConfiguration from the parent",
+				part, consequence);
 	}
 
 }

@@ -69,12 +69,11 @@ record ReadinessGroupCheck(ObjectProvider<HealthEndpointGroups> groups,
 	}
 
 	private static void warn(String member) {
-		StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-			.reportFor(MODE + "/" + member, logger,
-					"'{}' is 'strict', but this node still gets calls while '{}' fails its readiness probe. "
-							+ "Callers follow Spring's availability state, not the readiness health group. To stop "
-							+ "calls, publish an AvailabilityChangeEvent with ReadinessState.REFUSING_TRAFFIC",
-					MODE, member);
+		StartupWarning.INEFFECTIVE_PROPERTY.reportFor(MODE + "/" + member, logger,
+				"'{}' is 'strict', but this node still gets calls while '{}' fails its readiness probe. "
+						+ "Callers follow Spring's availability state, not the readiness health group. To stop "
+						+ "calls, publish an AvailabilityChangeEvent with ReadinessState.REFUSING_TRAFFIC",
+				MODE, member);
 	}
 
 }

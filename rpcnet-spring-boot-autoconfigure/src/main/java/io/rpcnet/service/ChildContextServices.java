@@ -56,9 +56,8 @@ record ChildContextServices(ConfigurableApplicationContext child) {
 			}
 			Class<?> type = owner.getType(name, false);
 			String subject = (type != null) ? ClassUtils.getUserClass(type).getName() : name;
-			warnings.run(() -> StartupWarning.HIDDEN_SERVICE.atLevel(2)
-				.reportFor(subject, logger, "The service '{}' {}. Move the bean to the {} context", name, problem,
-						destination));
+			warnings.run(() -> StartupWarning.HIDDEN_SERVICE.reportFor(subject, logger,
+					"The service '{}' {}. Move the bean to the {} context", name, problem, destination));
 		}
 	}
 

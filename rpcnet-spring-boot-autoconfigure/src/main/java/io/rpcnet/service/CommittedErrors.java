@@ -2,7 +2,7 @@ package io.rpcnet.service;
 
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -12,7 +12,6 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.log.StartupWarning;
@@ -37,24 +36,17 @@ record CommittedErrors(TransactionAttributeSource source) {
 	}
 
 	private void check(Contract contract, Class<?> service, ListedErrors listed) {
-		check(contract, service, ContractMethod::errors, 1);
-		check(contract, service, listed::of, 2);
-	}
-
-	private void check(Contract contract, Class<?> service, Function<ContractMethod, List<DeclaredError>> errors,
-			int level) {
 		List<String> committed = contract.methods()
 			.stream()
-			.flatMap((method) -> errors.apply(method)
-				.stream()
+			.flatMap((method) -> Stream.concat(method.errors().stream(), listed.of(method).stream())
 				.filter((error) -> commits(method, service, error.exception()))
 				.map((error) -> "'%s' throws %s".formatted(method.route(), error.exception().getSimpleName())))
 			.toList();
 		if (!committed.isEmpty()) {
-			StartupWarning.COMMITTED_ERROR.atLevel(level)
-				.reportFor(contract.name(), LoggerFactory.getLogger(RpcServiceAutoConfiguration.class),
-						"@Transactional commits if {}, because the exception is checked. Name it in 'rollbackFor', or in 'noRollbackFor' if that is intended",
-						String.join(", or ", committed));
+			StartupWarning.COMMITTED_ERROR.reportFor(contract.name(),
+					LoggerFactory.getLogger(RpcServiceAutoConfiguration.class),
+					"@Transactional commits if {}, because the exception is checked. Name it in 'rollbackFor', or in 'noRollbackFor' if that is intended",
+					String.join(", or ", committed));
 		}
 	}
 

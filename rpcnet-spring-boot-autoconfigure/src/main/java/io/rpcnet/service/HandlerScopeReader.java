@@ -94,10 +94,8 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 					advice);
 		}
 		else if (!ExportedController.allOf(routes).isEmpty()) {
-			StartupWarning.LAZY_ENTITY.atLevel(2)
-				.report(logger,
-						"Controllers handle RPC calls, but open-in-view applies only to their HTTP requests. {}",
-						advice);
+			StartupWarning.LAZY_ENTITY.report(logger,
+					"Controllers handle RPC calls, but open-in-view applies only to their HTTP requests. {}", advice);
 		}
 	}
 

@@ -62,19 +62,17 @@ final class ImplicitConstructors {
 			}
 		});
 		if (!lost.isEmpty()) {
-			StartupWarning.LOST_PROPERTY.atLevel(2)
-				.reportFor(type.getName(), logger,
-						"The fields {} of {} lose their initial values if a payload omits them, because Jackson calls the constructor with parameters. "
-								+ "Add @JsonCreator to the no-argument constructor",
-						lost, type.getName());
+			StartupWarning.LOST_PROPERTY.reportFor(type.getName(), logger,
+					"The fields {} of {} lose their initial values if a payload omits them, because Jackson calls the constructor with parameters. "
+							+ "Add @JsonCreator to the no-argument constructor",
+					lost, type.getName());
 		}
 		Set<String> changed = changedAgain(bean, creator, reader);
 		if (!changed.isEmpty()) {
-			StartupWarning.LOST_PROPERTY.atLevel(2)
-				.reportFor(type.getName(), logger,
-						"The fields {} of {} arrive changed, because Jackson calls the constructor with parameters, which computes them again. "
-								+ "Add @JsonCreator to the no-argument constructor",
-						changed, type.getName());
+			StartupWarning.LOST_PROPERTY.reportFor(type.getName(), logger,
+					"The fields {} of {} arrive changed, because Jackson calls the constructor with parameters, which computes them again. "
+							+ "Add @JsonCreator to the no-argument constructor",
+					changed, type.getName());
 		}
 	}
 

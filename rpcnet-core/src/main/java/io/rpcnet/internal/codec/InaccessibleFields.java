@@ -46,7 +46,7 @@ final class InaccessibleFields {
 		LostProperties lost = new LostProperties();
 		suspects.forEach((field) -> lost.add(field.getName(), "there is neither a getter nor a setter",
 				"Add @JsonProperty to the field, or @JsonIgnore if the receiver does not need it"));
-		lost.report(StartupWarning.LOST_PROPERTY.atLevel(2), type);
+		lost.report(StartupWarning.LOST_PROPERTY, type);
 	}
 
 	// The constructor sets a final field again, but a collection may be filled later

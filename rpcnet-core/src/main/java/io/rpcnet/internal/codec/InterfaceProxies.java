@@ -47,13 +47,12 @@ record InterfaceProxies(ObjectMapper mapper) {
 			if (context.findTypeDeserializer(type) == null
 					&& Projections.createsProxies(context.findContextualValueDeserializer(type, null))
 					&& (contains(root, type) || !isSelectedByProperties(type, payload))) {
-				StartupWarning.LOST_PROPERTY.atLevel(2)
-					.reportFor(raw.getName(), logger,
-							"Values of {} arrive as proxies of this interface, not as the class that was sent: instanceof and equals "
-									+ "are false, and the other fields and overriding methods of that class are lost. Use a record, a class "
-									+ "or a sealed type instead, or add @JsonTypeInfo. For a Spring Data projection, add this warning to "
-									+ "'rpcnet.warnings.ignore'",
-							raw.getName());
+				StartupWarning.LOST_PROPERTY.reportFor(raw.getName(), logger,
+						"Values of {} arrive as proxies of this interface, not as the class that was sent: instanceof and equals "
+								+ "are false, and the other fields and overriding methods of that class are lost. Use a record, a class "
+								+ "or a sealed type instead, or add @JsonTypeInfo. For a Spring Data projection, add this warning to "
+								+ "'rpcnet.warnings.ignore'",
+						raw.getName());
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {

@@ -94,11 +94,10 @@ final class Jackson2Annotations extends ClassVisitor {
 			.forEach((each) -> new Jackson2Annotations(each, "the class", ignored, applied, new HashSet<>()).read());
 		ignored.removeAll(applied);
 		if (!ignored.isEmpty()) {
-			StartupWarning.INEFFECTIVE_ANNOTATION.atLevel(2)
-				.reportFor(type.getName(), logger,
-						"Values of {} are sent and read without these annotations of Jackson 2, because RpcNet uses Jackson 3: {}. "
-								+ "Add the same annotations from the {} package, directly or with a mix-in",
-						type.getName(), String.join(", ", ignored), JACKSON_3);
+			StartupWarning.INEFFECTIVE_ANNOTATION.reportFor(type.getName(), logger,
+					"Values of {} are sent and read without these annotations of Jackson 2, because RpcNet uses Jackson 3: {}. "
+							+ "Add the same annotations from the {} package, directly or with a mix-in",
+					type.getName(), String.join(", ", ignored), JACKSON_3);
 		}
 	}
 

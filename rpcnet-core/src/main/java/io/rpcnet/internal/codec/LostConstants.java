@@ -30,11 +30,10 @@ record LostConstants(ObjectMapper mapper) {
 		Stream.of((Enum<?>[]) type.getEnumConstants())
 			.filter((constant) -> !arrives(constant))
 			.findFirst()
-			.ifPresent((constant) -> StartupWarning.LOST_PROPERTY.atLevel(2)
-				.reportFor(type.getName(), logger,
-						"Constants of {}, such as {}, are not read back as they are written, so they arrive as null or as another constant, or fail the call. "
-								+ "Add a @JsonValue method that returns a unique value, and accept that value in any @JsonCreator",
-						type.getName(), constant.name()));
+			.ifPresent((constant) -> StartupWarning.LOST_PROPERTY.reportFor(type.getName(), logger,
+					"Constants of {}, such as {}, are not read back as they are written, so they arrive as null or as another constant, or fail the call. "
+							+ "Add a @JsonValue method that returns a unique value, and accept that value in any @JsonCreator",
+					type.getName(), constant.name()));
 	}
 
 	private boolean arrives(Enum<?> constant) {
@@ -53,11 +52,10 @@ record LostConstants(ObjectMapper mapper) {
 		JsonFormat format = property.getAnnotation(JsonFormat.class);
 		if (type.isEnumType() && format != null && format.shape().isNumeric()
 				&& property.getAnnotation(JsonDeserialize.class) == null && rejectsNumbers(type)) {
-			StartupWarning.UNUSABLE_TYPE.atLevel(2)
-				.reportFor(owner.getName(), logger,
-						"Calls will fail if they contain '{}' of {}, because its enum is written as an ordinal, which receivers reject. "
-								+ "Remove @JsonFormat, or add a @JsonValue method to the enum",
-						property.getName(), owner.getName());
+			StartupWarning.UNUSABLE_TYPE.reportFor(owner.getName(), logger,
+					"Calls will fail if they contain '{}' of {}, because its enum is written as an ordinal, which receivers reject. "
+							+ "Remove @JsonFormat, or add a @JsonValue method to the enum",
+					property.getName(), owner.getName());
 		}
 	}
 

@@ -159,11 +159,10 @@ final class LostContent {
 	}
 
 	private static void warnOfUntyped(Class<?> type, PayloadNames names) {
-		StartupWarning.LOST_PROPERTY.atLevel(2)
-			.reportFor(type.getName(), logger,
-					"Values that are declared as {}, as in '{}', can arrive as another class, such as a small Long as an Integer. "
-							+ "If the receiver casts or compares them, declare the exact type",
-					type.getSimpleName(), names.route());
+		StartupWarning.LOST_PROPERTY.reportFor(type.getName(), logger,
+				"Values that are declared as {}, as in '{}', can arrive as another class, such as a small Long as an Integer. "
+						+ "If the receiver casts or compares them, declare the exact type",
+				type.getSimpleName(), names.route());
 	}
 
 	private void checkDays(JavaType type, ValueSerializer<?> writer) {
@@ -219,7 +218,7 @@ final class LostContent {
 						"Use a record with the elements and the fields that the receiver needs"),
 				(field) -> !Libraries.contain(field.getDeclaringClass()) && FieldNames.isContent(field)
 						&& field.getAnnotations().length == 0);
-		lost.report(StartupWarning.LOST_PROPERTY.atLevel(1), type);
+		lost.report(StartupWarning.LOST_PROPERTY, type);
 	}
 
 	private static Map<String, PropertyWriter> properties(ValueSerializer<?> writer) {
@@ -257,7 +256,7 @@ final class LostContent {
 			if (names.client() && names.isSent()) {
 				LostProperties unsent = new LostProperties();
 				unwritten.values().forEach((property) -> checkWriteOnly(description, property, names, unsent));
-				unsent.report(StartupWarning.WRITE_ONLY_PROPERTY.atLevel(1), raw);
+				unsent.report(StartupWarning.WRITE_ONLY_PROPERTY, raw);
 			}
 			if (!first) {
 				return;
@@ -283,12 +282,10 @@ final class LostContent {
 			Set<Field> unset = unsetFields(description, arriving, reader);
 			LostProperties lost = new LostProperties();
 			unread.values().forEach((property) -> checkUnread(description, property, unwritten.values(), unset, lost));
-			// Level 1 does not cover a missing getter in a class with computed getters
-			int level = (unread.isEmpty() || !lost.isEmpty()) ? 1 : 2;
 			if (!reader.hasAnySetter()) {
 				unwritten.values().forEach((property) -> checkUnwritten(description, property, lost));
 			}
-			lost.report(StartupWarning.LOST_PROPERTY.atLevel(level), raw);
+			lost.report(StartupWarning.LOST_PROPERTY, raw);
 			if (lost.isEmpty() && !reader.hasAnySetter()) {
 				InaccessibleFields.check(description, unset, written.values(), reader);
 			}

@@ -80,11 +80,10 @@ public final class MethodErrors {
 
 	private void prepare(DeclaredError error, ErrorProperty property, String route) {
 		if (property.type() instanceof Class<?> type && Projections.isProjection(type)) {
-			StartupWarning.LOST_PROPERTY.atLevel(2)
-				.reportFor(error.exception().getName(), logger,
-						"The property '{}' of {} arrives as a proxy of its interface, which never equals an enum constant. "
-								+ "Declare the enum as its type, or compare the values of its getters",
-						property.name(), error.exception().getName());
+			StartupWarning.LOST_PROPERTY.reportFor(error.exception().getName(), logger,
+					"The property '{}' of {} arrives as a proxy of its interface, which never equals an enum constant. "
+							+ "Declare the enum as its type, or compare the values of its getters",
+					property.name(), error.exception().getName());
 		}
 		try {
 			this.details.require(property.type());

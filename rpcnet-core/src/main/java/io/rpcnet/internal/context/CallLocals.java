@@ -141,12 +141,11 @@ public final class CallLocals implements SmartInitializingSingleton, ClientResou
 
 	private void warnOfMissingBeans() {
 		StartupWarnings.of(this.warnings)
-			.run(() -> this.missing.forEach((name) -> StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-				.reportFor(name, logger,
-						"A call lacks the value of the RpcCallLocal '{}', because it is made while that bean or one of its "
-								+ "dependencies is being created. Inject the dependency with @Lazy, or make the call later, "
-								+ "for example in an ApplicationRunner",
-						name)));
+			.run(() -> this.missing.forEach((name) -> StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
+					"A call lacks the value of the RpcCallLocal '{}', because it is made while that bean or one of its "
+							+ "dependencies is being created. Inject the dependency with @Lazy, or make the call later, "
+							+ "for example in an ApplicationRunner",
+					name)));
 	}
 
 	/**

@@ -35,12 +35,11 @@ public final class CallerCacheKeys {
 		for (ContractMethod method : methods) {
 			if ((method.contextPosition() >= 0 || method.callerPosition() >= 0)
 					&& usesDefaultKey(method, target, caching)) {
-				StartupWarning.SHARED_CACHE.atLevel(2)
-					.reportFor(method.service(), logger,
-							"The default cache key of '{}' includes its RpcContext or Principal parameter. If that argument is null, "
-									+ "all users share the cached results. Otherwise, each call may add an entry. Set 'key' in the "
-									+ "annotation. To cache results for each user, annotate the service class, with a key such as \"#caller.name\"",
-							method.route());
+				StartupWarning.SHARED_CACHE.reportFor(method.service(), logger,
+						"The default cache key of '{}' includes its RpcContext or Principal parameter. If that argument is null, "
+								+ "all users share the cached results. Otherwise, each call may add an entry. Set 'key' in the "
+								+ "annotation. To cache results for each user, annotate the service class, with a key such as \"#caller.name\"",
+						method.route());
 			}
 		}
 	}
@@ -58,11 +57,10 @@ public final class CallerCacheKeys {
 	private static void checkSync(ContractMethod method, Class<?> target, CacheAspectSupport caching) {
 		if (method.result().style().isReactive() && operations(method, target, caching)
 			.anyMatch((operation) -> operation instanceof CacheableOperation cacheable && cacheable.isSync())) {
-			StartupWarning.SHARED_CACHE.atLevel(2)
-				.reportFor(method.service(), logger,
-						"@Cacheable(sync = true) hides the Reactor context from '{}', so its calls can lose their deadline, relayed token "
-								+ "and RpcCallLocal values, or get those of another user's thread. Remove 'sync'",
-						method.route());
+			StartupWarning.SHARED_CACHE.reportFor(method.service(), logger,
+					"@Cacheable(sync = true) hides the Reactor context from '{}', so its calls can lose their deadline, relayed token "
+							+ "and RpcCallLocal values, or get those of another user's thread. Remove 'sync'",
+					method.route());
 		}
 	}
 

@@ -104,22 +104,21 @@ public final class ControllerFeatures {
 		Predicate<DataSize> lower = (limit) -> !limit.isNegative() && limit.compareTo(payloadLimit) < 0;
 		DataSize file = properties.apply(MAX_FILE_SIZE);
 		if (file != null && lower.test(file)) {
-			warnOfLimit(1, "'" + MAX_FILE_SIZE + "'", contract);
+			warnOfLimit("'" + MAX_FILE_SIZE + "'", contract);
 		}
 		else if (controller && file == null && lower.test(DataSize.ofMegabytes(1))) {
-			warnOfLimit(2, "The default of '" + MAX_FILE_SIZE + "', 1MB,", contract);
+			warnOfLimit("The default of '" + MAX_FILE_SIZE + "', 1MB,", contract);
 		}
 		else if (controller && lower
 			.test(Objects.requireNonNullElse(properties.apply(MAX_REQUEST_SIZE), DataSize.ofMegabytes(10)))) {
-			warnOfLimit(2, "'" + MAX_REQUEST_SIZE + "'", contract);
+			warnOfLimit("'" + MAX_REQUEST_SIZE + "'", contract);
 		}
 	}
 
-	private static void warnOfLimit(int level, String limit, Contract contract) {
-		StartupWarning.MULTIPART_LIMIT.atLevel(level)
-			.reportFor(contract.name(), logger,
-					"{} does not limit the files of RPC calls to '{}'. Lower 'rpcnet.server.max-payload-size', or check their size in the handler",
-					limit, contract.name());
+	private static void warnOfLimit(String limit, Contract contract) {
+		StartupWarning.MULTIPART_LIMIT.reportFor(contract.name(), logger,
+				"{} does not limit the files of RPC calls to '{}'. Lower 'rpcnet.server.max-payload-size', or check their size in the handler",
+				limit, contract.name());
 	}
 
 	private static Stream<Class<?>> types(MergedAnnotations annotations) {

@@ -38,12 +38,11 @@ public record UnannotatedExceptions(List<Contract> contracts, ListedErrors liste
 					.forEach((thrown) -> routes.computeIfAbsent(thrown, (key) -> new TreeSet<>()).add(method.route()));
 			}
 		}
-		routes.forEach((exception, declaring) -> StartupWarning.UNANNOTATED_EXCEPTION
-			.atLevel(isChecked(exception) ? 1 : 2)
-			.reportFor(exception.getName(), logger,
-					"Callers of {} never receive the declared exception {}. Annotate the exception with @RpcError, "
-							+ "list it in '{}' on both sides, or remove it from the contract",
-					declaring, exception.getName(), ListedErrors.PROPERTY));
+		routes.forEach(
+				(exception, declaring) -> StartupWarning.UNANNOTATED_EXCEPTION.reportFor(exception.getName(), logger,
+						"Callers of {} never receive the declared exception {}. Annotate the exception with @RpcError, "
+								+ "list it in '{}' on both sides, or remove it from the contract",
+						declaring, exception.getName(), ListedErrors.PROPERTY));
 	}
 
 	// An abstract class cannot be listed, so its subclasses stand for it

@@ -52,15 +52,14 @@ public record UnexportedDeclarations(Class<?> service, List<Contract> contracts)
 	}
 
 	private void warnOfAnnotation(Class<?> type) {
-		StartupWarning.INEFFECTIVE_ANNOTATION.atLevel(2)
-			.reportFor(this.service.getName(), logger,
-					"@RpcContract on {} has no effect on the service {}, which exports {}. Annotate the exported type. "
-							+ "If you cannot change an interface, or need several names or versions of it, implement an annotated subinterface, and import that in callers",
-					type.getName(), this.service.getName(),
-					this.contracts.stream()
-						.map((contract) -> "%s as '%s' in version %d".formatted(contract.type().getName(),
-								contract.name(), contract.version()))
-						.collect(Collectors.joining(", and ")));
+		StartupWarning.INEFFECTIVE_ANNOTATION.reportFor(this.service.getName(), logger,
+				"@RpcContract on {} has no effect on the service {}, which exports {}. Annotate the exported type. "
+						+ "If you cannot change an interface, or need several names or versions of it, implement an annotated subinterface, and import that in callers",
+				type.getName(), this.service.getName(),
+				this.contracts.stream()
+					.map((contract) -> "%s as '%s' in version %d".formatted(contract.type().getName(), contract.name(),
+							contract.version()))
+					.collect(Collectors.joining(", and ")));
 	}
 
 	private void checkDefaultMethods(Contract contract) {
@@ -72,11 +71,10 @@ public record UnexportedDeclarations(Class<?> service, List<Contract> contracts)
 			}
 		}
 		if (!overridden.isEmpty()) {
-			StartupWarning.HIDDEN_SERVICE.atLevel(2)
-				.reportFor(this.service.getName(), logger,
-						"The service {} overrides the default methods {} of '{}', but callers run the interface's code instead. "
-								+ "To export these methods, make them abstract, or redeclare them as abstract in a subinterface that both sides use",
-						this.service.getName(), overridden, contract.name());
+			StartupWarning.HIDDEN_SERVICE.reportFor(this.service.getName(), logger,
+					"The service {} overrides the default methods {} of '{}', but callers run the interface's code instead. "
+							+ "To export these methods, make them abstract, or redeclare them as abstract in a subinterface that both sides use",
+					this.service.getName(), overridden, contract.name());
 		}
 	}
 

@@ -9,13 +9,8 @@ import org.slf4j.helpers.MessageFormatter;
 
 /**
  * The traps in an application's code or configuration that RpcNet reports at startup.
- * Applications refer to their {@link #id() ids}, so never rename or remove a constant.
- * Conditions that come and go at runtime, such as an expired certificate, are ordinary
- * log messages.
- * <p>
- * An upgrade must not prevent startup. Report a new warning, or an existing one in a new
- * situation, {@link #atLevel at a level} that no release has used. Prefer an existing
- * constant, because older nodes reject unknown ids in {@code rpcnet.warnings.ignore}.
+ * Applications refer to their {@link #id() ids}, so never rename a constant. Conditions
+ * that come and go at runtime, such as an expired certificate, are ordinary log messages.
  * <p>
  * The guide's table of warnings is generated from the Javadoc of the constants. Each has
  * two paragraphs: when the warning appears, and "Fix:" with what to do.
@@ -479,54 +474,27 @@ public enum StartupWarning {
 
 	/**
 	 * Report this warning about the {@link StartupWarnings#current() current}
-	 * application, at level 1.
+	 * application.
 	 */
 	public void report(Logger logger, String format, @Nullable Object... arguments) {
 		reportFor("", logger, format, arguments);
 	}
 
 	/**
-	 * Report this warning about a part of the current application, at level 1.
+	 * Report this warning about a part of the current application.
 	 * @param subject the name of a class, a contract or a property
 	 */
 	public void reportFor(Object subject, Logger logger, String format, @Nullable Object... arguments) {
-		atLevel(1).reportFor(subject, logger, format, arguments);
+		StartupWarnings.current()
+			.report(this, subject.toString(), logger, MessageFormatter.basicArrayFormat(format, arguments));
 	}
 
 	/**
-	 * Return a reporter whose warnings fail the startup only if
-	 * {@code rpcnet.warnings.fail-level} is at least the given level.
+	 * Log several warnings as one message. Each can be ignored separately.
+	 * @param items the text of each warning, by its subject
 	 */
-	public Reporter atLevel(int level) {
-		return new Reporter(this, level);
-	}
-
-	/**
-	 * Reports a warning about the current application at one level.
-	 *
-	 * @param warning the kind of warning
-	 * @param level the level of the release that has added the check
-	 */
-	public record Reporter(StartupWarning warning, int level) {
-
-		public void report(Logger logger, String format, @Nullable Object... arguments) {
-			reportFor("", logger, format, arguments);
-		}
-
-		public void reportFor(Object subject, Logger logger, String format, @Nullable Object... arguments) {
-			StartupWarnings.current()
-				.report(this.warning, this.level, subject.toString(), logger,
-						MessageFormatter.basicArrayFormat(format, arguments));
-		}
-
-		/**
-		 * Log several warnings as one message. Each can be ignored separately.
-		 * @param items the text of each warning, by its subject
-		 */
-		public void reportItems(Logger logger, String heading, Map<String, String> items) {
-			StartupWarnings.current().reportItems(this.warning, this.level, logger, heading, items);
-		}
-
+	public void reportItems(Logger logger, String heading, Map<String, String> items) {
+		StartupWarnings.current().reportItems(this, logger, heading, items);
 	}
 
 }

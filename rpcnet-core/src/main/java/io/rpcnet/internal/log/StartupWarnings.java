@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.PatternMatchUtils;
 
@@ -48,10 +47,6 @@ public final class StartupWarnings {
 
 	public StartupWarnings(WarningProperties properties) {
 		this.properties = properties;
-		if (properties.failLevel() < 1) {
-			throw new InvalidConfigurationPropertyValueException("rpcnet.warnings.fail-level", properties.failLevel(),
-					"It must be at least 1. To only log all warnings, set 'rpcnet.warnings.fail' to false.");
-		}
 		for (String ignored : properties.ignore()) {
 			List<String> ids = Stream.of(StartupWarning.values()).map(StartupWarning::id).toList();
 			if (!ids.contains(ignored.split(":", 2)[0])) {
@@ -112,17 +107,17 @@ public final class StartupWarnings {
 		}
 	}
 
-	void report(StartupWarning warning, int level, String subject, Logger logger, String message) {
-		String line = register(warning, level, subject, message);
+	void report(StartupWarning warning, String subject, Logger logger, String message) {
+		String line = register(warning, subject, message);
 		if (line != null) {
 			logger.warn("{}", line);
 		}
 	}
 
-	void reportItems(StartupWarning warning, int level, Logger logger, String heading, Map<String, String> items) {
+	void reportItems(StartupWarning warning, Logger logger, String heading, Map<String, String> items) {
 		List<String> lines = items.entrySet()
 			.stream()
-			.map((item) -> register(warning, level, item.getKey(), item.getValue()))
+			.map((item) -> register(warning, item.getKey(), item.getValue()))
 			.filter(Objects::nonNull)
 			.toList();
 		if (!lines.isEmpty()) {
@@ -131,12 +126,12 @@ public final class StartupWarnings {
 	}
 
 	/** Return the line to log, or null if it is ignored or has been logged before. */
-	private @Nullable String register(StartupWarning warning, int level, String subject, String message) {
+	private @Nullable String register(StartupWarning warning, String subject, String message) {
 		String line = "%s [%s]".formatted(message, Printable.text(name(warning, subject)));
 		if (ignores(warning, subject)) {
 			return null;
 		}
-		if (this.properties.fail() && level <= this.properties.failLevel()) {
+		if (this.properties.fail()) {
 			this.fatal.add(line);
 		}
 		return this.reported.add(line) ? line : null;

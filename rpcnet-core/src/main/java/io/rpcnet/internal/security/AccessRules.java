@@ -151,10 +151,9 @@ public final class AccessRules {
 	private static void checkOverload(RuleSettings settings, Contract contract, ContractMethod method) {
 		for (ContractMethod other : contract.methods()) {
 			if (other.name().equals(method.javaMethod().getName()) && settings.of(contract, other) != null) {
-				StartupWarning.MISSING_ACCESS_RULE.atLevel(2)
-					.reportFor(method.route(), logger,
-							"The permissions that are set for '{}' do not apply to its overload '{}'. Set '{}[{}].methods.{}.permissions'",
-							other.route(), method.name(), CONTRACTS, contract.name(), method.name());
+				StartupWarning.MISSING_ACCESS_RULE.reportFor(method.route(), logger,
+						"The permissions that are set for '{}' do not apply to its overload '{}'. Set '{}[{}].methods.{}.permissions'",
+						other.route(), method.name(), CONTRACTS, contract.name(), method.name());
 			}
 		}
 	}

@@ -44,10 +44,9 @@ public final class OwnBeans {
 		}
 		List<String> names = search.apply(nearest(parent, search));
 		StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class))
-			.run(() -> names.forEach((name) -> StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-				.reportFor(name, logger,
-						"The RPC calls of this child context ignore the bean '{}' of a parent context. Declare the bean in the child context",
-						name)));
+			.run(() -> names.forEach((name) -> StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
+					"The RPC calls of this child context ignore the bean '{}' of a parent context. Declare the bean in the child context",
+					name)));
 		return List.of();
 	}
 

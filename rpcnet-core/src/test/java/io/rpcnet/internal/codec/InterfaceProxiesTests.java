@@ -8,7 +8,6 @@ import java.util.Optional;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
@@ -32,23 +31,18 @@ class InterfaceProxiesTests {
 	@ValueSource(strings = { "argument", "result", "stream", "array", "map", "page", "property", "otherList",
 			"alsoTyped", "subtype" })
 	void interfaceThatArrivesAsAProxyIsReported(String method) {
-		assertThat(failure(method, 2)).hasMessageContaining("arrive as proxies")
+		assertThat(failure(method)).hasMessageContaining("arrive as proxies")
 			.hasMessageContaining("[lost-property:" + Id.class.getName() + "]");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "sealed", "named", "implemented", "typedProperties", "projection" })
 	void harmlessInterfaceIsNotReported(String method) {
-		assertThat(failure(method, 2)).isNull();
+		assertThat(failure(method)).isNull();
 	}
 
-	@Test
-	void warningIsNotFatalAtLevelOne() {
-		assertThat(failure("result", 1)).isNull();
-	}
-
-	private static @Nullable Throwable failure(String name, int level) {
-		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true, level));
+	private static @Nullable Throwable failure(String name) {
+		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true));
 		JacksonPayloadCodec cbor = Format.cbor();
 		Contract.of(Devices.class)
 			.methods()

@@ -97,7 +97,7 @@ class JdkSupertypesTests {
 	}
 
 	private boolean startsClean(Place place, Class<?> type) throws IllegalAccessException {
-		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true, 2));
+		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true));
 		try {
 			ContractMethod method = generate(place, type);
 			warnings.run(() -> new MethodCodecs(method, this.formats).check(method));

@@ -81,10 +81,9 @@ class LostContentTests {
 	}
 
 	@Test
-	void missingGetterBesideAComputedOneIsFatalFromLevelTwo() {
-		assertThat(isFatal(Fluent.class, 1)).isTrue();
-		assertThat(isFatal(Average.class, 1)).isFalse();
-		assertThat(isFatal(Average.class, 2)).isTrue();
+	void missingGetterBesideAComputedOneIsFatal() {
+		assertThat(isFatal(Fluent.class)).isTrue();
+		assertThat(isFatal(Average.class)).isTrue();
 	}
 
 	@Test
@@ -161,8 +160,8 @@ class LostContentTests {
 		((DefaultFormat) formats.get(0)).prepare();
 	}
 
-	private static boolean isFatal(Class<?> type, int level) {
-		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true, level));
+	private static boolean isFatal(Class<?> type) {
+		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true));
 		JacksonPayloadCodec cbor = Format.cbor();
 		cbor.value(type);
 		warnings.run(cbor.lostContent()::check);

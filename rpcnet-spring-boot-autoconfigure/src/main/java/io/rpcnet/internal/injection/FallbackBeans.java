@@ -52,10 +52,9 @@ public final class FallbackBeans {
 			Class<?> type = contractOf(name, beans);
 			if (!ScopedProxyUtils.isScopedTarget(name) && type.isAssignableFrom(contract)
 					&& !type.isAnnotationPresent(RpcContract.class)) {
-				StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-					.reportFor(name, LoggerFactory.getLogger(FallbackBeans.class),
-							"The fallback '{}' of {} does not apply to its subinterface. Declare an RpcFallback<{}>",
-							name, type.getName(), contract.getSimpleName());
+				StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, LoggerFactory.getLogger(FallbackBeans.class),
+						"The fallback '{}' of {} does not apply to its subinterface. Declare an RpcFallback<{}>", name,
+						type.getName(), contract.getSimpleName());
 			}
 		}
 	}

@@ -82,11 +82,10 @@ public record CborCheck(ConfigurableListableBeanFactory beans, Environment envir
 	}
 
 	private static void report(BeanOrigin client, String finding) {
-		StartupWarning.HTTP_CLIENT_OPTION.atLevel(2)
-			.reportFor(client.name() + ".cbor", logger,
-					"RpcNet adds Jackson's CBOR format. Without a Content-Type, the HTTP client '{}' {} that converter precedes the one for JSON. "
-							+ "Call removeIf(JacksonCborHttpMessageConverter.class::isInstance) on its list of message converters",
-					client.name(), finding);
+		StartupWarning.HTTP_CLIENT_OPTION.reportFor(client.name() + ".cbor", logger,
+				"RpcNet adds Jackson's CBOR format. Without a Content-Type, the HTTP client '{}' {} that converter precedes the one for JSON. "
+						+ "Call removeIf(JacksonCborHttpMessageConverter.class::isInstance) on its list of message converters",
+				client.name(), finding);
 	}
 
 	// The first converter that can write a body decides. Without one for JSON, CBOR is
@@ -108,11 +107,10 @@ public record CborCheck(ConfigurableListableBeanFactory beans, Environment envir
 		}
 		List<String> bypassed = new JacksonFeatures(application, this.environment).names();
 		if (!bypassed.isEmpty()) {
-			StartupWarning.HIDDEN_FIELD.atLevel(2)
-				.reportFor("cbor", logger,
-						"RpcNet adds Jackson's CBOR format, so all controllers also accept 'application/cbor', without the JSON configuration in {}. "
-								+ "HTTP callers can then reach any fields that it hides. {}",
-						bypassed, reactive ? CONFIGURE : REMOVE);
+			StartupWarning.HIDDEN_FIELD.reportFor("cbor", logger,
+					"RpcNet adds Jackson's CBOR format, so all controllers also accept 'application/cbor', without the JSON configuration in {}. "
+							+ "HTTP callers can then reach any fields that it hides. {}",
+					bypassed, reactive ? CONFIGURE : REMOVE);
 		}
 	}
 

@@ -66,11 +66,10 @@ final class DifferenceReport {
 					.putIfAbsent(each.subject(), each.text());
 			}
 		}
-		scopes.forEach((scope, items) -> this.warning.atLevel(2)
-			.reportItems(logger,
-					"RPC calls differ from %s for %s. Once an item is replaced or not needed, add its id to 'rpcnet.warnings.ignore':"
-						.formatted(replaced, scope.equals(Difference.APPLICATION) ? all : "'" + scope + "'"),
-					items));
+		scopes.forEach((scope, items) -> this.warning.reportItems(logger,
+				"RPC calls differ from %s for %s. Once an item is replaced or not needed, add its id to 'rpcnet.warnings.ignore':"
+					.formatted(replaced, scope.equals(Difference.APPLICATION) ? all : "'" + scope + "'"),
+				items));
 	}
 
 }

@@ -38,11 +38,10 @@ class ReadinessGroupCheckTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
 		.webServer()
-		.properties("rpcnet.server.enabled=true", "rpcnet.lifecycle.readiness-mode=strict", "rpcnet.warnings.fail=true",
-				"rpcnet.warnings.ignore=plaintext");
+		.properties("rpcnet.server.enabled=true", "rpcnet.lifecycle.readiness-mode=strict");
 
 	@Test
-	void otherMembersAreReportedWithoutFailingTheStartup(CapturedOutput output) {
+	void otherMembersAreReported(CapturedOutput output) {
 		this.nodes.start(Shop.class, INCLUDE + "readinessState,rpcnetCluster,diskSpace,broker,caches/prices");
 		assertThat(reported(output)).containsExactlyInAnyOrder("diskSpace", "broker", "caches/prices");
 	}

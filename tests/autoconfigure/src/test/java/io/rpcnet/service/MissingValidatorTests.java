@@ -25,7 +25,6 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for the warning about constraints in an application that has no validator. This
@@ -37,8 +36,7 @@ class MissingValidatorTests {
 	private static final String METHODS = "[cascaded, crossParameter, custom, element, grouped, inherited, onService, standard]";
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext");
+	private final NodesExtension nodes = NodesExtension.standalone();
 
 	@Test
 	void methodsWithConstrainedArgumentsAreReported(CapturedOutput output) {
@@ -53,12 +51,6 @@ class MissingValidatorTests {
 		assertThat(service.getMethod("onService", int.class).getParameterAnnotations()[0]).isEmpty();
 		start(service);
 		assertThat(output).contains("The constraints of the methods " + METHODS);
-	}
-
-	@Test
-	void warningFailsTheStartupFromLevelTwo() {
-		assertThatRuntimeException().isThrownBy(() -> start(TillService.class, "--rpcnet.warnings.fail-level=2"))
-			.withMessageContaining("[ignored-constraint:shop.Till]");
 	}
 
 	@Test

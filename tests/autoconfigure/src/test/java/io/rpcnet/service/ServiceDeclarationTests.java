@@ -32,19 +32,18 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 @ExtendWith(OutputCaptureExtension.class)
 class ServiceDeclarationTests {
 
-	private static final String LEVEL_TWO = "--rpcnet.warnings.fail-level=2";
+	private static final String FAIL = "--rpcnet.warnings.fail=true";
 
 	private static final String LISTED = "--rpcnet.errors.classes.refused=";
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext");
+	private final NodesExtension nodes = NodesExtension.standalone().properties("rpcnet.warnings.ignore=plaintext");
 
 	@Test
 	void uncheckedExceptionWarnsUntilItIsListed(CapturedOutput output) {
 		start(LoginService.class);
 		assertThat(output).contains("[unannotated-exception:" + RefusedException.class.getName());
-		start(LoginService.class, LEVEL_TWO, LISTED + RefusedException.class.getName());
+		start(LoginService.class, FAIL, LISTED + RefusedException.class.getName());
 	}
 
 	@Test
@@ -76,7 +75,7 @@ class ServiceDeclarationTests {
 
 	@Test
 	void annotatedSubinterfaceThatRedeclaresTheMethodStartsClean() {
-		assertThatNoException().isThrownBy(() -> start(NewService.class, LEVEL_TWO));
+		assertThatNoException().isThrownBy(() -> start(NewService.class, FAIL));
 	}
 
 	@Test

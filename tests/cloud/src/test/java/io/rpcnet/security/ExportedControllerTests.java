@@ -28,9 +28,8 @@ class ExportedControllerTests {
 	}
 
 	@Test
-	void serviceBehindAFilterChainNeedsARuleAtLevelTwo() {
-		assertThatNoException().isThrownBy(() -> start(OrderService.class));
-		assertThatRuntimeException().isThrownBy(() -> start(OrderService.class, "--rpcnet.warnings.fail-level=2"))
+	void serviceBehindAFilterChainNeedsARule() {
+		assertThatRuntimeException().isThrownBy(() -> start(OrderService.class))
 			.withMessageContainingAll("@PreAuthorize of a controller", "[bypassed-filter-chain:Orders]");
 	}
 

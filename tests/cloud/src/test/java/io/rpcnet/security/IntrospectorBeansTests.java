@@ -114,10 +114,8 @@ class IntrospectorBeansTests {
 	@Test
 	@Tag("slow")
 	@ExtendWith(OutputCaptureExtension.class)
-	void ignoredConfigurationIsReportedButNotFatalAtLevelOne(CapturedOutput output) {
-		new BothWays(WebApplicationType.NONE, Resolving.class, ALL, "rpcnet.warnings.fail=true",
-				"rpcnet.warnings.ignore=plaintext")
-			.close();
+	void ignoredConfigurationIsReported(CapturedOutput output) {
+		new BothWays(WebApplicationType.NONE, Resolving.class, ALL).close();
 		assertThat(output).contains("ignore the application's AuthenticationManagerResolver", "set it to 'non-jwt'");
 	}
 

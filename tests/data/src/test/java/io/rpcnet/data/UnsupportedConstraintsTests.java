@@ -66,12 +66,9 @@ class UnsupportedConstraintsTests {
 	}
 
 	@Test
-	void warningFailsTheStartupOnlyFromLevelTwo(CapturedOutput output) {
-		String ignored = "--rpcnet.warnings.ignore=plaintext";
-		start("--rpcnet.warnings.fail=true", ignored);
-		assertThat(output).contains(WARNING);
+	void warningFailsTheStartup() {
 		assertThatRuntimeException()
-			.isThrownBy(() -> start("--rpcnet.warnings.fail=true", ignored, "--rpcnet.warnings.fail-level=2"))
+			.isThrownBy(() -> start("--rpcnet.warnings.fail=true", "--rpcnet.warnings.ignore=plaintext"))
 			.withMessageContaining(WARNING);
 	}
 

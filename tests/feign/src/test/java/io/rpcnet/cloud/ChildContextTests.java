@@ -158,7 +158,7 @@ class ChildContextTests {
 	@ValueSource(classes = { PriceService.class, Shop.class })
 	void serviceOfAChildIsReportedWithOrWithoutAutoConfiguration(Class<?> service, CapturedOutput output) {
 		ConfigurableApplicationContext node = this.nodes.start(Base.class, "--rpcnet.server.enabled=true");
-		child(node, service, "--rpcnet.warnings.fail=true", "--rpcnet.warnings.ignore=plaintext");
+		child(node, service);
 		assertThat(output).containsOnlyOnce("is not exported").contains("[hidden-service:" + service.getName());
 	}
 
@@ -183,8 +183,7 @@ class ChildContextTests {
 	@Test
 	void nodeOfAChildReportsThePartsOfAnAutoConfiguredParent(CapturedOutput output) {
 		ConfigurableApplicationContext parent = this.nodes.start(Base.class);
-		ConfigurableApplicationContext node = child(parent, Shop.class, "--rpcnet.warnings.fail=true",
-				"--rpcnet.warnings.ignore=plaintext");
+		ConfigurableApplicationContext node = child(parent, Shop.class);
 		assertShared(parent, node, RpcClientFactory.class, RpcCertificates.class);
 		assertThat(output).containsOnlyOnce("uses the RpcClientFactory of a parent")
 			.containsOnlyOnce("uses the RpcCertificates of a parent");

@@ -80,9 +80,10 @@ class StartupWarningsTests {
 	}
 
 	@Test
-	void nonNullListThatMayBeEmptyIsOnlyLogged(CapturedOutput output) {
-		this.nodes.start(Stock.class, FAIL, "--rpcnet.warnings.ignore=plaintext");
-		assertThat(output).contains("required lists of the methods [count]", "[request-parameter:shop.Stock]");
+	void nonNullListThatMayBeEmptyIsReported(CapturedOutput output) {
+		this.nodes.start(Stock.class);
+		assertThat(output).contains("required request parameters of the methods [count]",
+				"[request-parameter:shop.Stock]");
 	}
 
 	@Test

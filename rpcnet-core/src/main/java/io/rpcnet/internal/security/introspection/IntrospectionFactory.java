@@ -95,25 +95,22 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 	}
 
 	private static void warnOfMissingTimeout() {
-		StartupWarning.UNVERIFIED_TOKENS.atLevel(2)
-			.reportFor("timeout", logger,
-					"Spring Boot's OpaqueTokenIntrospector has no timeout. If the issuer hangs, RPC calls with new tokens can fail "
-							+ "even after it has recovered. Declare an OpaqueTokenIntrospector bean whose HTTP client has timeouts");
+		StartupWarning.UNVERIFIED_TOKENS.reportFor("timeout", logger,
+				"Spring Boot's OpaqueTokenIntrospector has no timeout. If the issuer hangs, RPC calls with new tokens can fail "
+						+ "even after it has recovered. Declare an OpaqueTokenIntrospector bean whose HTTP client has timeouts");
 	}
 
 	private void warnOfIgnoredConfiguration() {
 		if (has(AuthenticationManagerResolver.class.getName(), ReactiveAuthenticationManagerResolver.class.getName())) {
-			StartupWarning.UNVERIFIED_TOKENS.atLevel(2)
-				.report(logger,
-						"RPC calls ignore the application's AuthenticationManagerResolver, which needs an HTTP request. "
-								+ "For several issuers, declare one OpaqueTokenIntrospector that delegates to them");
+			StartupWarning.UNVERIFIED_TOKENS.report(logger,
+					"RPC calls ignore the application's AuthenticationManagerResolver, which needs an HTTP request. "
+							+ "For several issuers, declare one OpaqueTokenIntrospector that delegates to them");
 		}
 		if (this.properties.tokens() == IntrospectedTokens.ALL && this.jwtProperties.issuer() != null) {
-			StartupWarning.INEFFECTIVE_PROPERTY.atLevel(2)
-				.reportFor(TOKENS, logger,
-						"RPC calls send JWTs to the introspector and ignore the issuer under '{}', because '{}' is 'all'. "
-								+ "To verify JWTs with the issuer's keys, set it to 'non-jwt'",
-						JwtProperties.PREFIX, TOKENS);
+			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(TOKENS, logger,
+					"RPC calls send JWTs to the introspector and ignore the issuer under '{}', because '{}' is 'all'. "
+							+ "To verify JWTs with the issuer's keys, set it to 'non-jwt'",
+					JwtProperties.PREFIX, TOKENS);
 		}
 	}
 

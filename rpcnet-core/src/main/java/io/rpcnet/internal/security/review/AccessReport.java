@@ -36,8 +36,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		Supplier<List<ChainCertificate>> certificates, MethodSecurity methodSecurity,
 		@Nullable Supplier<List<String>> httpTokenChecks, boolean opaqueTokens) implements SmartInitializingSingleton {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.security.AccessReport");
+	private static final Logger logger = LoggerFactory.getLogger(AccessReport.class);
 
 	@Override
 	public void afterSingletonsInstantiated() {
@@ -98,12 +97,11 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 			return;
 		}
 		for (String bean : this.httpTokenChecks.get()) {
-			StartupWarning.UNVERIFIED_TOKENS.atLevel(2)
-				.reportFor(bean, logger,
-						"RPC calls accept tokens from {}, and may accept one that HTTP rejects: a decoder, 'jwkSetUri', introspector, converter, "
-								+ "authentication manager or filter that is set only in '{}' does not apply to them, and cannot be checked. "
-								+ "Move any such checks into a decoder, introspector or converter bean, and then ignore this warning",
-						tokens, bean);
+			StartupWarning.UNVERIFIED_TOKENS.reportFor(bean, logger,
+					"RPC calls accept tokens from {}, and may accept one that HTTP rejects: a decoder, 'jwkSetUri', introspector, converter, "
+							+ "authentication manager or filter that is set only in '{}' does not apply to them, and cannot be checked. "
+							+ "Move any such checks into a decoder, introspector or converter bean, and then ignore this warning",
+					tokens, bean);
 		}
 	}
 
@@ -150,11 +148,10 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 				controllers.add(name);
 			}
 			else {
-				StartupWarning.BYPASSED_FILTER_CHAIN.atLevel(2)
-					.reportFor(name, logger,
-							"RPC calls to '{}' have no access rule, and bypass the security filter chain and any @PreAuthorize of a controller that calls the service. "
-									+ "Repeat each role or authority on the service with @RequiresPermission or @PreAuthorize, or set 'rpcnet.security.default-rule'",
-							name);
+				StartupWarning.BYPASSED_FILTER_CHAIN.reportFor(name, logger,
+						"RPC calls to '{}' have no access rule, and bypass the security filter chain and any @PreAuthorize of a controller that calls the service. "
+								+ "Repeat each role or authority on the service with @RequiresPermission or @PreAuthorize, or set 'rpcnet.security.default-rule'",
+						name);
 			}
 		}
 		if (!controllers.isEmpty()) {

@@ -55,11 +55,10 @@ final class MissingValidator {
 	static void report(Contract contract, Class<?> service) {
 		Set<String> methods = new MissingValidator(contract, service).constrainedMethods();
 		if (!methods.isEmpty()) {
-			StartupWarning.IGNORED_CONSTRAINT.atLevel(2)
-				.reportFor(contract.name(), logger,
-						"The constraints of the methods {} in {} are not applied to RPC calls, because the application has no validator. "
-								+ "Add the spring-boot-starter-validation dependency",
-						methods, service.getName());
+			StartupWarning.IGNORED_CONSTRAINT.reportFor(contract.name(), logger,
+					"The constraints of the methods {} in {} are not applied to RPC calls, because the application has no validator. "
+							+ "Add the spring-boot-starter-validation dependency",
+					methods, service.getName());
 		}
 	}
 

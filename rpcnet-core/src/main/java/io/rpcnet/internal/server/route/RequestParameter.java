@@ -48,7 +48,6 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 	static void install(Contract contract, RouteTable routes, boolean enforced,
 			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
 		List<String> ignored = new ArrayList<>();
-		List<String> withLists = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
 			MethodParameter[] declared = new AnnotatedMethod(method.handler(routes.serviceType(contract)))
@@ -65,23 +64,15 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 			// A typed client always sends a primitive
 			else if (found.stream()
 				.anyMatch((parameter) -> parameter.defaultValue != null
-						|| !parameter.declared.getParameterType().isPrimitive())) {
+						|| !parameter.declared.getParameterType().isPrimitive())
+					|| hasRequiredList(declared)) {
 				ignored.add(method.name());
-			}
-			else if (hasRequiredList(declared)) {
-				withLists.add(method.name());
 			}
 		});
 		if (!ignored.isEmpty()) {
 			StartupWarning.REQUEST_PARAMETER.reportFor(contract.name(), LoggerFactory.getLogger(RequestParameter.class),
-					"Over RPC, the required request parameters of the methods {} of '{}' may be null, and 'defaultValue' is ignored. Set '{}' to true for the behavior of controllers",
+					"Over RPC, the required request parameters of the methods {} of '{}' may be null or empty, and 'defaultValue' is ignored. Set '{}' to true for the behavior of controllers",
 					ignored, contract.name(), PROPERTY);
-		}
-		else if (!withLists.isEmpty()) {
-			StartupWarning.REQUEST_PARAMETER.atLevel(2)
-				.reportFor(contract.name(), LoggerFactory.getLogger(RequestParameter.class),
-						"Over RPC, the required lists of the methods {} of '{}' may be empty. Set '{}' to true for the behavior of controllers",
-						withLists, contract.name(), PROPERTY);
 		}
 	}
 

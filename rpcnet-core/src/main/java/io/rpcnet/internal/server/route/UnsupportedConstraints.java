@@ -40,12 +40,11 @@ final class UnsupportedConstraints {
 			.sorted()
 			.toList();
 		if (!methods.isEmpty()) {
-			StartupWarning.IGNORED_CONSTRAINT.atLevel(2)
-				.reportFor(contract.name(), logger,
-						"Some constraints of the methods {} in {} are not applied, because Bean Validation ignores annotations "
-								+ "in the bound of a wildcard and inside an array type. Replace the wildcard with its bound, "
-								+ "and the array with a List, as in List<@Valid Order>",
-						methods, service.getName());
+			StartupWarning.IGNORED_CONSTRAINT.reportFor(contract.name(), logger,
+					"Some constraints of the methods {} in {} are not applied, because Bean Validation ignores annotations "
+							+ "in the bound of a wildcard and inside an array type. Replace the wildcard with its bound, "
+							+ "and the array with a List, as in List<@Valid Order>",
+					methods, service.getName());
 		}
 	}
 

@@ -36,8 +36,7 @@ class HttpTokenChecksTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
 		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext",
-				"rpcnet.security.default-rule=authenticated");
+		.properties("rpcnet.security.default-rule=authenticated");
 
 	@Test
 	void eachChainThatMayCheckTokensIsReported(CapturedOutput output) {

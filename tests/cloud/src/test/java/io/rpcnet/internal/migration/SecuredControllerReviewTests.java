@@ -43,7 +43,7 @@ class SecuredControllerReviewTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
 		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.fail-level=2", "rpcnet.warnings.ignore=plaintext",
+		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext",
 				"rpcnet.security.default-rule=permit", "management.endpoints.web.exposure.include=*");
 
 	@Test

@@ -33,7 +33,7 @@ class TransactionalControllerReviewTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
 		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.fail-level=2", "rpcnet.warnings.ignore=plaintext");
+		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext");
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })

@@ -47,8 +47,7 @@ class FeignMigrationTests {
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("server.address=127.0.0.1", "rpcnet.warnings.ignore=plaintext", "rpcnet.client.timeout=60s",
-				"rpcnet.warnings.fail-level=2");
+		.properties("server.address=127.0.0.1", "rpcnet.warnings.ignore=plaintext", "rpcnet.client.timeout=60s");
 
 	private EurekaRegistry registry;
 

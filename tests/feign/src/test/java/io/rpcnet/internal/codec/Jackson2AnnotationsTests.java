@@ -54,7 +54,7 @@ class Jackson2AnnotationsTests {
 			""")
 	void ignoredAnnotationIsReportedOnEachClasspath(String method, String use) throws ClassNotFoundException {
 		for (Class<?> contract : List.of(Accounts.class, withoutJackson2(Accounts.class))) {
-			assertThat(failure(contract, method, 2)).hasMessageContainingAll("Jackson 3: " + use + ".",
+			assertThat(failure(contract, method)).hasMessageContainingAll("Jackson 3: " + use + ".",
 					"[ineffective-annotation:");
 		}
 	}
@@ -62,30 +62,24 @@ class Jackson2AnnotationsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "both", "shared" })
 	void annotationThatJackson3AppliesIsNotReported(String method) {
-		assertThat(failure(Accounts.class, method, 2)).isNull();
+		assertThat(failure(Accounts.class, method)).isNull();
 	}
 
 	@Test
 	void mixInReplacesAnAnnotation() {
-		assertThat(failure(Accounts.class, "component", 2, (builder) -> builder.addMixIn(Login.class, Masked.class)))
+		assertThat(failure(Accounts.class, "component", (builder) -> builder.addMixIn(Login.class, Masked.class)))
 			.isNull();
-	}
-
-	@Test
-	void warningIsNotFatalAtLevelOne() {
-		assertThat(failure(Accounts.class, "component", 1)).isNull();
 	}
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void unreadableClassFileIsReported(CapturedOutput output) throws ClassNotFoundException {
-		assertThat(failure(new DamagedClassFiles().loadClass(Accounts.class.getName()), "shared", 2)).isNull();
+		assertThat(failure(new DamagedClassFiles().loadClass(Accounts.class.getName()), "shared")).isNull();
 		assertThat(output).contains("Cannot read the class file of " + Shared.class.getName());
 	}
 
-	private static @Nullable Throwable failure(Class<?> contract, String name, int level,
-			RpcMapperCustomizer... customizers) {
-		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true, level));
+	private static @Nullable Throwable failure(Class<?> contract, String name, RpcMapperCustomizer... customizers) {
+		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true));
 		StaticListableBeanFactory beans = new StaticListableBeanFactory();
 		beans.addBean(StartupWarnings.BEAN, warnings);
 		List.of(customizers).forEach((customizer) -> beans.addBean("customizer", customizer));

@@ -54,7 +54,7 @@ class DefaultApplicationTests {
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.standalone()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.fail-level=2",
+		.properties("rpcnet.warnings.fail=true",
 				"rpcnet.warnings.ignore=plaintext,lost-property:*.hateoas.TemplateVariable,"
 						+ "controller-feature:Articles/nulls,controller-feature:Articles/find.query.binding,"
 						+ "controller-feature:Rates/paths",

@@ -169,10 +169,9 @@ class FeignFeaturesTests {
 
 	@Test
 	@Tag("slow")
-	void defaultTimeoutAndHandBuiltClientFailTheStartupOnlyAtLevelTwo() {
-		this.nodes.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext").start(HandBuilt.class);
-		assertThatRuntimeException()
-			.isThrownBy(() -> this.nodes.start(HandBuilt.class, "--rpcnet.warnings.fail-level=2"))
+	void defaultTimeoutAndHandBuiltClientFailTheStartup() {
+		this.nodes.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext");
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(HandBuilt.class))
 			.satisfies((failure) -> WarningItems.assertReported(failure.getMessage(), """
 					application/timeout  60 seconds
 					Stock/stock          Cannot be checked: the client 'stock', which the application builds

@@ -23,8 +23,8 @@ class TracedControllerReviewTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
 		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.fail-level=2", "rpcnet.warnings.ignore=plaintext",
-				"rpcnet.http.contracts=Greeter", "rpcnet.http.anonymous=Greeter");
+		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext", "rpcnet.http.contracts=Greeter",
+				"rpcnet.http.anonymous=Greeter");
 
 	@ParameterizedTest
 	@EnumSource(names = { "SERVLET", "REACTIVE" })

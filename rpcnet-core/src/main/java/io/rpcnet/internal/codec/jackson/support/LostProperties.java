@@ -16,8 +16,7 @@ import io.rpcnet.internal.log.StartupWarning;
  */
 public final class LostProperties {
 
-	// Applications configure one logger for all lost content
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.LostContent");
+	private static final Logger logger = LoggerFactory.getLogger(LostProperties.class);
 
 	private final Map<String, Set<String>> lost = new LinkedHashMap<>();
 
@@ -31,7 +30,7 @@ public final class LostProperties {
 	}
 
 	/** Report the collected properties of a class in one message, if there are any. */
-	public void report(StartupWarning.Reporter warning, Class<?> type) {
+	public void report(StartupWarning warning, Class<?> type) {
 		StringJoiner message = new StringJoiner(". They also arrive without ");
 		this.lost
 			.forEach((cause, names) -> message.add("'%s', because %s".formatted(String.join("', '", names), cause)));
