@@ -21,8 +21,7 @@ import io.rpcnet.internal.log.StartupWarning;
  */
 public final class UnitlessDurationBindHandler extends AbstractBindHandler {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.settings.BareTimesBindHandler");
+	private static final Logger logger = LoggerFactory.getLogger(UnitlessDurationBindHandler.class);
 
 	/** Shorter durations without a unit are taken for a mistake. */
 	private static final Duration SHORT = Duration.ofMillis(100);

@@ -25,8 +25,7 @@ import io.rpcnet.internal.thread.RpcScheduler;
  */
 final class RejectionNotifier {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.tls.RefusedPeerListener");
+	private static final Logger logger = LoggerFactory.getLogger(RejectionNotifier.class);
 
 	private static final long PERIOD = Duration.ofHours(1).toNanos();
 

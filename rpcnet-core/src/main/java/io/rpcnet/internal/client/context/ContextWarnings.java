@@ -38,7 +38,7 @@ import io.rpcnet.internal.log.Printable;
  */
 public final class ContextWarnings {
 
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.client.ClientCall");
+	private static final Logger logger = LoggerFactory.getLogger(ContextWarnings.class);
 
 	/** Reactor's classes that signal subscribers of any caller. */
 	private static final Pattern SHARING = Pattern.compile("reactor\\.core\\.publisher\\."

@@ -72,8 +72,7 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		CallSettings call = of(method, Map.of());
 		if (method.interaction() == Interaction.REQUEST_CHANNEL && !method.result().many() && !call.wholeStream()
 				&& !call.hasDefaultTimeout()) {
-			StartupWarning.UPLOAD_TIMEOUT.reportFor(method.service(),
-					LoggerFactory.getLogger("io.rpcnet.internal.client.ContractSettings"),
+			StartupWarning.UPLOAD_TIMEOUT.reportFor(method.service(), LoggerFactory.getLogger(ContractSettings.class),
 					"'{}' limits the whole upload of '{}' to {}, because only the default timeout restarts with each item. "
 							+ "Set '{}.timeout' to the time that an upload may take",
 					call.timeoutKey(), method.route(), Deadlines.text(call.timeout()), methodKey(method));

@@ -51,7 +51,7 @@ import io.rpcnet.token.RpcTokenProvider;
  */
 public record TokenSettingsReader(ConfigurableListableBeanFactory beans, DeferredBeans deferred, CallLocals locals) {
 
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.client.TokenSettingsReader");
+	private static final Logger logger = LoggerFactory.getLogger(TokenSettingsReader.class);
 
 	private static final String COMMON = ContractSettingsReader.CLIENT + ".token";
 

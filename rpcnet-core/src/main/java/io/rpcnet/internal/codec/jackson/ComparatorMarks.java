@@ -55,8 +55,7 @@ final class ComparatorMarks extends ValueSerializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.ComparatorMarks");
+	private static final Logger logger = LoggerFactory.getLogger(ComparatorMarks.class);
 
 	// Not their subclasses, whose constructors choose the comparator on the receiver
 	private static final Set<Class<?>> SORTED = Set.of(SortedSet.class, NavigableSet.class, TreeSet.class,

@@ -33,9 +33,8 @@ import io.rpcnet.internal.log.WarningThrottle;
  */
 final class SpringDataModels {
 
-	// Logging configurations refer to this name
 	private static final WarningThrottle warnings = new WarningThrottle(
-			LoggerFactory.getLogger("io.rpcnet.internal.codec.SpringDataModels"));
+			LoggerFactory.getLogger(SpringDataModels.class));
 
 	private SpringDataModels() {
 	}

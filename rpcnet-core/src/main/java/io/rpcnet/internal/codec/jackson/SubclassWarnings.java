@@ -38,8 +38,7 @@ final class SubclassWarnings extends ValueSerializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.SubclassWarnings");
+	private static final Logger logger = LoggerFactory.getLogger(SubclassWarnings.class);
 
 	private final transient Set<Pair> known = ConcurrentHashMap.newKeySet();
 

@@ -31,8 +31,7 @@ import io.rpcnet.internal.log.Printable;
  */
 public final class UnknownFields extends DeserializationProblemHandler {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.codec.UnknownFields");
+	private static final Logger logger = LoggerFactory.getLogger(UnknownFields.class);
 
 	/** The reader attribute with the name of the contract, if it is known. */
 	public static final Object CONTRACT = UnknownFields.class;

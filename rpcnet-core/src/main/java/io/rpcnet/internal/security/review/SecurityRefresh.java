@@ -23,8 +23,7 @@ import io.rpcnet.security.SecurityProperties;
  */
 public final class SecurityRefresh {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.security.SecurityRefresh");
+	private static final Logger logger = LoggerFactory.getLogger(SecurityRefresh.class);
 
 	private final Supplier<RuleSettings> settings;
 

@@ -32,8 +32,7 @@ import io.rpcnet.internal.net.EventLoops;
  */
 final class HandlerPool implements Scheduler {
 
-	// Logging configurations refer to this name
-	static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.HandlerPool");
+	static final Logger logger = LoggerFactory.getLogger(HandlerPool.class);
 
 	private final HandlerQueue queue;
 

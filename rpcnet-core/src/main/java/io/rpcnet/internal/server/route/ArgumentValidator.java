@@ -45,8 +45,7 @@ import io.rpcnet.internal.log.StartupWarning;
  */
 final class ArgumentValidator {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.ArgumentValidator");
+	private static final Logger logger = LoggerFactory.getLogger(ArgumentValidator.class);
 
 	private static final String ADVICE = "Declare constraints on the parameters of the contract, and remove them from the service class";
 

@@ -22,8 +22,7 @@ import io.rpcnet.service.HandlerProperties;
  */
 public record InterruptPolicy(boolean byDefault, HandlerSettings settings) {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.server.InterruptPolicy");
+	private static final Logger logger = LoggerFactory.getLogger(InterruptPolicy.class);
 
 	/** The types of the beans that indicate a database. */
 	public static final List<String> DATABASE_TYPES = List.of("javax.sql.DataSource",

@@ -33,7 +33,7 @@ public final class ApplicationReadiness extends AbstractLifecycle
 	/** How long the application may be not ready before a warning is logged. */
 	private static final Duration WARN_AFTER = Duration.ofMinutes(1);
 
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.operations.ApplicationReadiness");
+	private static final Logger logger = LoggerFactory.getLogger(ApplicationReadiness.class);
 
 	private final ReadinessMode mode;
 
