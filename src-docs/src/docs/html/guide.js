@@ -4,20 +4,6 @@
 const MOST = 30;     // results that are shown
 const AROUND = 150;  // characters in the excerpt of a result
 
-// Links to moved pages and sections lead to their current location.
-const redirects = new Map(Object.entries(JSON.parse(document.getElementById('guide-redirects').textContent)));
-
-function redirect() {
-	const page = redirects.get('');
-	const target = redirects.get(location.hash.slice(1)) || (page?.includes('#') === false ? page + location.hash : page);
-	if (target) {
-		location.replace(target);
-	}
-}
-
-redirect();
-window.addEventListener('hashchange', redirect);
-
 const field = document.getElementById('guide-words');
 const found = document.getElementById('guide-found');
 const hits = document.getElementById('guide-hits');

@@ -45,8 +45,6 @@ class GuideTests {
 
 	private static final Path SETTINGS = Path.of("src/docs/yaml");
 
-	private static final Path REDIRECTS = Path.of("src/docs/html/redirects.txt");
-
 	private static final Pattern LINK = Pattern.compile("xref:([\\w-]+\\.adoc)?(?:#([\\w-]+))?\\[");
 
 	private static final Pattern SOURCE_LINK = Pattern.compile("link:(\\S+\\.java)(?:#([\\w-]+))?\\[");
@@ -54,8 +52,6 @@ class GuideTests {
 	private static final Pattern MARKDOWN_LINK = Pattern.compile("/([\\w-]+\\.adoc)(?:#([\\w-]+))?\\)");
 
 	private static final Pattern MENU_ENTRY = Pattern.compile("(?m)^xref:([\\w-]+\\.adoc)\\[.*]::");
-
-	private static final Pattern REDIRECT = Pattern.compile("(?m)^([\\w-]+)(?:#([\\w-]+))? ([\\w-]+)(?:#([\\w-]+))?$");
 
 	private static final Pattern HEADING = Pattern.compile("(?m)^==+ .+$");
 
@@ -142,20 +138,6 @@ class GuideTests {
 			assertThat(link.group(1)).doesNotContain("/internal/");
 			assertThat(PAGES.resolve(link.group(1))).content()
 				.contains((link.group(2) != null) ? "id=\"%s\"".formatted(link.group(2)) : "/**");
-		}
-	}
-
-	@Test
-	void eachRedirectLeadsSomewhereAndHidesNoSection() throws IOException {
-		List<MatchResult> redirects = matches(REDIRECT, Files.readString(REDIRECTS)).toList();
-		assertThat(redirects)
-			.hasSameSizeAs(Files.readAllLines(REDIRECTS).stream().filter((line) -> line.matches("[^#].*")).toList());
-		for (MatchResult redirect : redirects) {
-			assertExists(redirect.group(3) + ".adoc", redirect.group(4));
-			String from = redirect.group(1) + ".adoc";
-			if (Files.exists(PAGES.resolve(from))) {
-				assertThat(redirect.group(2)).as(redirect.group()).isNotNull().isNotIn(ids(from));
-			}
 		}
 	}
 

@@ -28,17 +28,14 @@ record Page(String file, String html, Element root, List<Section> sections) {
 
 	static Page read(Path file) throws IOException, ParserConfigurationException, SAXException {
 		// Straight apostrophes, so that a pasted error message matches in the search
-		String html = Files.readString(file).replace("&#8217;", "'");
-		return of(file.getFileName().toString(), Tables.prepare(html));
-	}
-
-	static Page of(String file, String html) throws IOException, ParserConfigurationException, SAXException {
+		String html = Tables.prepare(Files.readString(file).replace("&#8217;", "'"));
+		String name = file.getFileName().toString();
 		InputSource source = new InputSource(new StringReader("<main>" + html + "</main>"));
-		source.setSystemId(file);
+		source.setSystemId(name);
 		Element root = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(source).getDocumentElement();
 		List<Section> sections = new ArrayList<>();
 		addSections(root, sections);
-		return new Page(file, html, root, sections);
+		return new Page(name, html, root, sections);
 	}
 
 	private static void addSections(Node node, List<Section> sections) {

@@ -11,7 +11,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Turns the output of Asciidoctor into a site: puts the frame around each page, and
- * writes the search index and the redirects from old page names.
+ * writes the search index.
  */
 public final class WebPages {
 
@@ -20,37 +20,31 @@ public final class WebPages {
 
 	/**
 	 * Complete the pages in a directory.
-	 * @param arguments the directory with the frame, the style sheet, the script and the
-	 * redirects; the directory with the pages; the version that they describe; the root
-	 * directory of the repository; its address
+	 * @param arguments the directory with the frame, the style sheet and the script; the
+	 * directory with the pages; the version that they describe; the root directory of the
+	 * repository; its address
 	 */
 	public static void main(String[] arguments) throws Exception {
 		Path sources = Path.of(arguments[0]);
 		Path site = Path.of(arguments[1]);
 		String frame = Files.readString(sources.resolve("frame.html")).replace("{version}", arguments[2]);
 		RepositoryLinks links = new RepositoryLinks(Path.of(arguments[3]), arguments[4]);
-		Redirects redirects = Redirects.read(sources.resolve("redirects.txt"));
 		List<Page> pages = new ArrayList<>(List.of(Page.read(site.resolve("index.html"))));
 		Menu menu = Menu.of(pages.get(0));
 		for (Link link : menu.links()) {
 			pages.add(Page.read(site.resolve(link.target())));
 		}
 		Files.writeString(site.resolve("guide-index.js"), "guideIndex(" + index(pages) + ");\n");
-		for (Map.Entry<String, String> removed : redirects.removedPages().entrySet()) {
-			pages.add(Page.of(removed.getKey(), "<h1>This page has moved</h1>\n<p>%s</p>"
-				.formatted(new Link(removed.getValue(), "Go to the current page").html(""))));
-		}
 		for (Page page : pages) {
-			Files.writeString(site.resolve(page.file()), links.addTo(fill(frame, page, menu, redirects)));
+			Files.writeString(site.resolve(page.file()), links.addTo(fill(frame, page, menu)));
 		}
 		for (String file : List.of("guide.css", "guide.js")) {
 			Files.copy(sources.resolve(file), site.resolve(file), StandardCopyOption.REPLACE_EXISTING);
 		}
 	}
 
-	private static String fill(String frame, Page page, Menu menu, Redirects redirects) {
+	private static String fill(String frame, Page page, Menu menu) {
 		return frame.replace("{title}", Link.escape(page.title()))
-			.replace("{redirects}", JsonMapper.shared().writeValueAsString(redirects.from(page.file())))
 			.replace("{menu}", menu.html(page))
 			.replace("{sections}", page.contents())
 			.replace("{neighbours}", menu.neighbours(page))

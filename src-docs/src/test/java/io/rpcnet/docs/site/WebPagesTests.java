@@ -77,12 +77,6 @@ class WebPagesTests {
 	}
 
 	@Test
-	void removedPageRedirectsAndIsNotIndexed() throws IOException {
-		assertThat(read("tracing.html")).contains("{\"\":\"logging.html#", "<a href=\"logging.html#");
-		assertThat(read("guide-index.js")).doesNotContain("tracing.html");
-	}
-
-	@Test
 	void indexHasTheTextOfEachSection() throws IOException {
 		assertThat(read("guide-index.js")).contains("\"heading\":\"List<T>\"", " a <b>", "c's").doesNotContain("<td");
 	}

@@ -136,20 +136,6 @@ class GuidePagesIT {
 			.endsWith("/" + page + ".html");
 	}
 
-	@ParameterizedTest
-	@CsvSource(textBlock = """
-			shutdown.html, health.html#graceful-shutdown
-			shutdown.html#no-such-section, health.html#graceful-shutdown
-			shutdown.html#drain-a-node-by-hand, health.html#draining
-			clients.html#time-outs-and-deadlines, timeouts-and-retries.html#timeouts
-			failures.html#timeouts, timeouts-and-retries.html#timeouts
-			tls.html#how-it-fails, tls.html#troubleshooting
-			""")
-	void oldLinkLeadsToTheCurrentSection(String old, String current) throws Exception {
-		open(old);
-		awaitPage(current);
-	}
-
 	@Test
 	void wordsLeadToTheSectionWithThemInItsHeading() throws Exception {
 		browser.look(1400, "light");
