@@ -13,7 +13,8 @@ public interface RpcClientFactory {
 	 * first call.
 	 * <p>
 	 * A method that returns {@code Mono} or {@code Flux} sends the call when it is
-	 * subscribed to. A method that returns a future has started the call when it returns.
+	 * subscribed to. A method that returns a future has started the call when it returns,
+	 * and later changes to its arguments do not reach the call, even if it is retried.
 	 * Any other method blocks until the response arrives. It sends nothing if its thread
 	 * is already interrupted, and throws {@link IllegalStateException} on a thread that
 	 * must not block, such as an event loop.

@@ -13,15 +13,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the guide stays short. Only prose counts: not listings, comments or
- * generated tables. Upgrade steps do not count either, because they must stay complete.
+ * generated tables.
  */
 class GuideLengthTests {
 
 	private static final int MAX_TOTAL_WORDS = 46_000;
 
 	private static final Path PAGES = Path.of("src/docs/asciidoc");
-
-	private static final String UPGRADE_STEPS = "upgrading-snapshots.adoc";
 
 	private static final Pattern NO_PROSE = Pattern.compile("""
 			(?msx)
@@ -45,7 +43,7 @@ class GuideLengthTests {
 	void proseIsWithinTheLimit() throws IOException {
 		long total = 0;
 		for (String page : GuideTests.pages().toList()) {
-			total += page.equals(UPGRADE_STEPS) ? 0 : wordsOfProse(read(page));
+			total += wordsOfProse(read(page));
 		}
 		assertThat(total).withFailMessage(TOO_LONG, total, MAX_TOTAL_WORDS).isLessThanOrEqualTo(MAX_TOTAL_WORDS);
 	}

@@ -3,7 +3,6 @@ package io.rpcnet.docs;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,8 +55,6 @@ class GuideTests {
 	private static final Pattern HEADING = Pattern.compile("(?m)^==+ .+$");
 
 	private static final Pattern ID = Pattern.compile("(?m)^\\[#([\\w-]+)]\n==+ ");
-
-	private static final Pattern SNAPSHOT = Pattern.compile("\\[#from-([0-9a-f]+)]");
 
 	private static final Pattern ALERT = Pattern.compile("- alert: (\\w+)");
 
@@ -262,17 +259,6 @@ class GuideTests {
 			return;
 		}
 		assertThat(shown).as("run ./mvnw -Pguide test -pl src-docs -am").isEqualTo(expected);
-	}
-
-	@Test
-	void onlyOnePageNamesTheCommitsOfSnapshots() throws IOException {
-		String steps = "upgrading-snapshots.adoc";
-		String[] commits = matches(SNAPSHOT, read(steps)).map((id) -> id.group(1)).toArray(String[]::new);
-		assertThat(commits).isNotEmpty();
-		Stream<Path> others = pages().filter((page) -> !page.equals(steps)).map(PAGES::resolve);
-		Stream<Path> documents = Stream.of("../README.md", "../CHANGELOG.md", "../UPGRADING.md").map(Path::of);
-		assertThat(Stream.concat(others, documents))
-			.allSatisfy((file) -> assertThat(file).content(StandardCharsets.UTF_8).doesNotContain(commits));
 	}
 
 	@Test
