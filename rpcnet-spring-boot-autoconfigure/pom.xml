@@ -124,26 +124,6 @@
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-jar-plugin</artifactId>
-				<executions>
-					<execution>
-						<!-- The API's root package, for contract modules that use this classifier instead of rpcnet-api. -->
-						<id>contracts</id>
-						<goals>
-							<goal>jar</goal>
-						</goals>
-						<configuration>
-							<classifier>contracts</classifier>
-							<classesDirectory>${project.basedir}/../rpcnet-api/target/classes</classesDirectory>
-							<includes>
-								<include>io/rpcnet/*.class</include>
-							</includes>
-						</configuration>
-					</execution>
-				</executions>
-			</plugin>
-			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-antrun-plugin</artifactId>
 				<executions>
 					<execution>

@@ -2,16 +2,14 @@ package io.rpcnet.deploy;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.util.StringUtils;
+
+import io.rpcnet.deploy.support.SampleJars;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,13 +34,12 @@ class SharedContractIT {
 			}
 			""";
 
-	@ParameterizedTest
-	@CsvSource({ "rpcnet-api, rpcnet-api-[0-9.]+(-SNAPSHOT)?.jar",
-			"rpcnet-spring-boot-autoconfigure, .*-contracts.jar" })
-	void contractNeedsNoOtherJar(String module, String name, @TempDir Path directory) throws Exception {
+	@Test
+	void contractNeedsOnlyTheApi(@TempDir Path directory) throws Exception {
+		Path api = SampleJars.ofModule(Path.of("../.."), "rpcnet-api");
 		Path source = Files.writeString(directory.resolve("Orders.java"), CONTRACT);
 		int result = ToolProvider.getSystemJavaCompiler()
-			.run(null, null, null, "-proc:none", "-d", directory.toString(), "-cp", jar(module, name).toString(),
+			.run(null, null, null, "-proc:none", "-d", directory.toString(), "-cp", api.toString(),
 					source.toString());
 		assertThat(result).isZero();
 		assertThat(directory.resolve("Orders.class")).isRegularFile();
@@ -54,14 +51,6 @@ class SharedContractIT {
 		assertThat(StringUtils.countOccurrencesOf(pom, "<optional>true</optional>")).isPositive()
 			.isEqualTo(StringUtils.countOccurrencesOf(pom, "<dependency>")
 					- StringUtils.countOccurrencesOf(pom, "<scope>test</scope>"));
-	}
-
-	private static Path jar(String module, String name) throws Exception {
-		try (Stream<Path> files = Files.list(Path.of("../..", module, "target"))) {
-			List<Path> jars = files.filter((file) -> file.getFileName().toString().matches(name)).toList();
-			assertThat(jars).hasSize(1);
-			return jars.get(0);
-		}
 	}
 
 }
