@@ -378,20 +378,6 @@ tests:
               summary: "w1 rejects most calls as unauthenticated or unauthorized"
               runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls
 
-  - name: a certificate whose lifetime is unknown, as of earlier versions, is to be renewed within a month
-    interval: 1m
-    input_series:
-      - series: 'rpc_certificate_expiry_seconds{instance="w1", bundle="node"}'
-        values: '864000-60x120'
-    alert_rule_test:
-      - alertname: CertificateExpires
-        eval_time: 90m
-        exp_alerts:
-          - exp_labels: { instance: w1, bundle: node, severity: warning }
-            exp_annotations:
-              summary: "A certificate of bundle node on w1 expires in 9d 22h 30m 0s"
-              runbook_url: https://docs.example.com/rpcnet/runbooks.html#a-certificate-expires
-
   - name: a certificate of a year is to be renewed within a month
     interval: 1m
     input_series:

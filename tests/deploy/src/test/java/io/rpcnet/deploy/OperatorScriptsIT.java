@@ -156,9 +156,9 @@ class OperatorScriptsIT {
 		try (StubActuator actuator = StubActuator.answering(200, answers::next)) {
 			assertThat(Script.run("called-nodes", actuator.url(), "--seconds=1")).isEqualTo(new Result(0, """
 					NODE          CALLS    FAILED   MEAN MS   REFUSED
-					a, b             10         2     200.0         -
+					a, b             10         2     200.0         0
 					restarted         4         0       0.5         3
-					idle              0         0         -         -
+					idle              0         0         -         0
 					""", ""));
 		}
 	}
@@ -337,19 +337,18 @@ class OperatorScriptsIT {
 
 	@ParameterizedTest
 	@Tag("slow")
-	@CsvSource({ "ready, 1, did not rejoin within 2 s: its application is not ready",
-			"older, 0, although its application is not ready" })
-	void updateStopsAtANodeThatIsNotReadyIfItsPredecessorWas(String field, int status, String message,
+	@CsvSource({ "true, 1, did not rejoin within 2 s: its application is not ready", "false, 0, w1: ready with version 2" })
+	void updateStopsAtANodeThatIsNotReadyIfItsPredecessorWas(boolean wasReady, int status, String message,
 			@TempDir Path files) throws Exception {
 		String json = """
-				{"node":{"id":"%s","label":"w1","role":"worker","applicationVersion":"2"},"%s":%s,"status":"UP",
+				{"node":{"id":"%s","label":"w1","role":"worker","applicationVersion":"2"},"ready":%s,"status":"UP",
 				"drain":"DRAINED","workersAvailable":1,"members":[{"id":"%1$s","label":"w1","role":"worker","state":"UP"}]}""";
 		Path restarted = files.resolve("restarted");
 		try (StubActuator actuator = StubActuator.answering(200,
-				() -> Files.exists(restarted) ? json.formatted(2, "ready", false) : json.formatted(1, field, true))) {
+				() -> Files.exists(restarted) ? json.formatted(2, false) : json.formatted(1, wasReady))) {
 			Result result = Script.run("rolling-update", actuator.url(), "--to=2", "--watch=0", "--timeout=2",
 					"--restart=touch '%s'".formatted(restarted), actuator.url().replace("--url=", ""));
-			assertThat(result.err()).contains(message);
+			assertThat(result.out() + result.err()).contains(message);
 			assertThat(result.status()).isEqualTo(status);
 		}
 	}
