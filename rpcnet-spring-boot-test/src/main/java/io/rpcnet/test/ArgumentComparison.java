@@ -15,8 +15,7 @@ record ArgumentComparison(MethodVersions method, Findings findings) {
 
 	private static final String BY_NAME = "callers of %s that pass arguments by name, over HTTP or with 'rpcnet call', fail";
 
-	private static final String OLDER_NODES = "calls to %s fail, or their arguments are misread without an error, if they come from another RSocket client, or if the caller, "
-			+ "a director or the worker has a version of RpcNet that predates appended parameters";
+	private static final String OTHER_CLIENTS = "calls to %s fail, or their arguments are misread without an error, if they come from another RSocket client";
 
 	void compare() {
 		List<JsonNode> known = List.copyOf(this.method.before().path("arguments").values());
@@ -34,7 +33,7 @@ record ArgumentComparison(MethodVersions method, Findings findings) {
 		}
 		else {
 			if (otherForm) {
-				this.findings.warn(change, OLDER_NODES);
+				this.findings.warn(change, OTHER_CLIENTS);
 			}
 			compareEach(otherForm ? known.stream().map(ArgumentComparison::inArray).toList() : known, current);
 		}

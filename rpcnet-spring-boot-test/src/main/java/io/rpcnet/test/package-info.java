@@ -30,8 +30,8 @@
  * <li>{@code @JsonInclude(NON_EMPTY)} on a string, list or map fails in a response.</li>
  * <li>A new or stricter validation constraint that the service enforces fails in a
  * request.</li>
- * <li>An appended optional parameter passes, but warns about older nodes if it is the
- * first or second.</li>
+ * <li>An appended optional parameter passes, but warns about other RSocket clients if it
+ * is the first or second.</li>
  * <li>A renamed parameter warns, because HTTP callers and the CLI use the names.</li>
  * <li>A business error that is replaced by another type fails.</li>
  * </ul>

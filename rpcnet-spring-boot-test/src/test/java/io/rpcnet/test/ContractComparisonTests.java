@@ -116,7 +116,7 @@ class ContractComparisonTests {
 	}
 
 	@Test
-	void secondParameterIsOnlyAWarningAboutOlderNodes() {
+	void secondParameterIsOnlyAWarningAboutOtherClients() {
 		interface Before {
 
 			void print(byte[] data);
@@ -131,7 +131,8 @@ class ContractComparisonTests {
 		assertThat(result.breaking()).isEmpty();
 		assertThat(result.warnings()).singleElement()
 			.asString()
-			.contains("misread", "another RSocket client", "a director");
+			.contains("misread")
+			.endsWith("if they come from another RSocket client.");
 	}
 
 	@Test
