@@ -75,7 +75,6 @@ public final class RpcNetServer implements EchoServer {
 
 	}
 
-	// Separate, because earlier commits lack the annotation
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class NonBlockingApplication {

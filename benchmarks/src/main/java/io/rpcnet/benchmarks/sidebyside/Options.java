@@ -98,11 +98,7 @@ record Options(List<Entrant<Contender>> entrants, List<Shape> shapes, int rounds
 	 * selected.
 	 */
 	private static List<Contender> earlier(List<Contender> selected) {
-		List<Contender> earlier = selected.stream()
-			.filter(Options::hasEarlier)
-			// Released commits do not have the annotation
-			.map((contender) -> (contender == Contender.RPCNET_NONBLOCKING) ? Contender.RPCNET_BLOCKING : contender)
-			.toList();
+		List<Contender> earlier = selected.stream().filter(Options::hasEarlier).toList();
 		return earlier.isEmpty() ? List.of(Contender.RPCNET) : earlier;
 	}
 

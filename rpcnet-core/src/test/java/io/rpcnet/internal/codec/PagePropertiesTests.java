@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that receivers with their own classes get the bean properties of Spring Data's
- * types, as they did from d319dc4b.
+ * types.
  */
 class PagePropertiesTests {
 

@@ -150,8 +150,7 @@ final class OpenApiKeywords {
 		}
 	}
 
-	// Generators map an integer without a format to 32 bits. A BigInteger has none, nor
-	// has any integer of a worker of an earlier version
+	// Generators map an integer without a format to 32 bits. A BigInteger has none
 	private static void copyIntegerFormat(String format, ObjectNode target) {
 		switch (format) {
 			case "int8" -> target.put("format", "int32").put("minimum", Byte.MIN_VALUE).put("maximum", Byte.MAX_VALUE);
