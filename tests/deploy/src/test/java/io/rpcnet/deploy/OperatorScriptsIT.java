@@ -337,7 +337,8 @@ class OperatorScriptsIT {
 
 	@ParameterizedTest
 	@Tag("slow")
-	@CsvSource({ "true, 1, did not rejoin within 2 s: its application is not ready", "false, 0, w1: ready with version 2" })
+	@CsvSource({ "true, 1, did not rejoin within 2 s: its application is not ready",
+			"false, 0, w1: ready with version 2" })
 	void updateStopsAtANodeThatIsNotReadyIfItsPredecessorWas(boolean wasReady, int status, String message,
 			@TempDir Path files) throws Exception {
 		String json = """

@@ -39,8 +39,7 @@ class SharedContractIT {
 		Path api = SampleJars.ofModule(Path.of("../.."), "rpcnet-api");
 		Path source = Files.writeString(directory.resolve("Orders.java"), CONTRACT);
 		int result = ToolProvider.getSystemJavaCompiler()
-			.run(null, null, null, "-proc:none", "-d", directory.toString(), "-cp", api.toString(),
-					source.toString());
+			.run(null, null, null, "-proc:none", "-d", directory.toString(), "-cp", api.toString(), source.toString());
 		assertThat(result).isZero();
 		assertThat(directory.resolve("Orders.class")).isRegularFile();
 	}
