@@ -54,7 +54,7 @@ import io.rpcnet.tls.RpcCertificates;
  *
  * @since 0.1.0
  */
-@AutoConfiguration(after = SecurityAutoConfiguration.class)
+@AutoConfiguration
 @ConditionalOnClass(JwtDecoder.class)
 @ConditionalOnRpcServer
 @EnableConfigurationProperties(NodeProperties.class)

@@ -37,7 +37,7 @@ class AccessRulesAutoConfigurationTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(RpcServiceAutoConfiguration.class, AccessRulesAutoConfiguration.class,
-				CallGateAutoConfiguration.class, SecurityAutoConfiguration.class))
+				CallGateAutoConfiguration.class))
 		.withUserConfiguration(DeskService.class)
 		.withPropertyValues("rpcnet.server.ssl.enabled=false", "rpcnet.security.identities.till=pay");
 
