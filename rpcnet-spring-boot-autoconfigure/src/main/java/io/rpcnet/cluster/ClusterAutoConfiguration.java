@@ -13,6 +13,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.condition.OnClusterCondition;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.gossip.GossipRuntimeHints;

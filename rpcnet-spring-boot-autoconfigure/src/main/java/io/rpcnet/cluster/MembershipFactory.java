@@ -15,6 +15,7 @@ import io.rpcnet.internal.cluster.MembershipSettings;
 import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.metadata.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.injection.OwnListener;
 import io.rpcnet.internal.settings.DevelopmentMode;

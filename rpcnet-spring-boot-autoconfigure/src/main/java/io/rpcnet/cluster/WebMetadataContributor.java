@@ -8,6 +8,8 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.cluster.metadata.ActuatorEntries;
+import io.rpcnet.internal.cluster.metadata.NodeMetadata;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.net.AdvertisedAddress;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.OneMachine;

@@ -26,10 +26,10 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.metadata.AttachedNode;
 import io.rpcnet.internal.cluster.metadata.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.OnAttachedCondition;
 import io.rpcnet.internal.condition.OnRpcServerCondition;

@@ -12,13 +12,13 @@ import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
-import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeRegistry;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.cluster.WorkerRegistry;
 import io.rpcnet.internal.cluster.ClosedMembership;
 import io.rpcnet.internal.cluster.metadata.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.cluster.metadata.OwnNode;
 import io.rpcnet.internal.contract.Contract;
 

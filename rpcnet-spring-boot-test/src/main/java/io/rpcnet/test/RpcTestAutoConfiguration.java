@@ -6,9 +6,9 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.metadata.NodeDescriber;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 
 /**
  * Auto-configuration that replaces the network, cluster membership and authentication

@@ -37,6 +37,7 @@ import org.springframework.mock.env.MockEnvironment;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.settings.SettingsAutoConfiguration;

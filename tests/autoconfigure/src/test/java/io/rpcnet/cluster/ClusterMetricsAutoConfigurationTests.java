@@ -12,6 +12,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import io.rpcnet.internal.cluster.ClusterView;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.observability.ClusterMetrics;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -8,7 +8,6 @@ import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
-import io.rpcnet.cluster.NodeMetadata;
 import io.rpcnet.internal.settings.BoundProperties;
 
 /**

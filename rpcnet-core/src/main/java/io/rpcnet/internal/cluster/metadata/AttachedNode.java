@@ -6,7 +6,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeState;
 
 /**

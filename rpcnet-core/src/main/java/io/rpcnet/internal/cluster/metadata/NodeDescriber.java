@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeMetadata;
-import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.log.Printable;

@@ -10,7 +10,6 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.Assert;
 
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeMetadataContributor;
 import io.rpcnet.cluster.NodeState;
 
 /**
@@ -78,8 +77,7 @@ public final class OwnDescription {
 						+ "contracts take %d bytes, %d tags take %d, and everything else takes %d.")
 					.formatted(metadata.length, NodeCodec.MAX_LENGTH, self.contracts().size(), contracts,
 							self.tags().size(), tags, metadata.length - contracts - tags),
-				"Export fewer contracts from this application, or shorten 'rpcnet.node.tags' "
-						+ "and the metadata that each NodeMetadataContributor adds.");
+				"Export fewer contracts from this application, or shorten 'rpcnet.node.tags'.");
 	}
 
 	/**

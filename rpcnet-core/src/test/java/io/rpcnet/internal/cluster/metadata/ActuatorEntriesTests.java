@@ -5,8 +5,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.springframework.mock.env.MockEnvironment;
 
-import io.rpcnet.cluster.NodeMetadata;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

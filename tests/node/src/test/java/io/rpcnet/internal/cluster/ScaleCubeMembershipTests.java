@@ -316,8 +316,8 @@ class ScaleCubeMembershipTests {
 		});
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> a.membership().start())
 			.satisfies((ex) -> assertThat(ex.analysis().getDescription()).contains("17190", "16384", "17023"))
-			.satisfies((ex) -> assertThat(ex.analysis().getAction()).contains("rpcnet.node.tags",
-					"NodeMetadataContributor"));
+			.satisfies((ex) -> assertThat(ex.analysis().getAction()).contains("Export fewer contracts",
+					"rpcnet.node.tags"));
 	}
 
 	@Test

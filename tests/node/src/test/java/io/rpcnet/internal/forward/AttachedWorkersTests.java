@@ -34,7 +34,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeMetadataContributor;
+import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;

@@ -1,10 +1,8 @@
-package io.rpcnet.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 /**
  * Contributes to the metadata that this node publishes to the cluster. All beans of this
  * type are called, in order, when membership starts.
- *
- * @since 0.1.0
  */
 @FunctionalInterface
 public interface NodeMetadataContributor {

@@ -1,4 +1,4 @@
-package io.rpcnet.cluster;
+package io.rpcnet.internal.cluster.metadata;
 
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -9,11 +9,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
+import io.rpcnet.cluster.Node;
+import io.rpcnet.cluster.NodeContract;
+
 /**
  * Collects the metadata that this node publishes in addition to its configuration
  * properties.
- *
- * @since 0.1.0
  */
 public final class NodeMetadata {
 
