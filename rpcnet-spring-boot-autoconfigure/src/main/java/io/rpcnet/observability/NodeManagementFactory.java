@@ -45,6 +45,7 @@ import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.WrittenProperties;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -52,7 +53,6 @@ import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.security.SecurityProperties;
-import io.rpcnet.service.RpcServices;
 import io.rpcnet.tls.RpcCertificates;
 import io.rpcnet.transport.RpcServer;
 
@@ -96,7 +96,7 @@ record NodeManagementFactory(ConfigurableApplicationContext application, @Nullab
 				beans().getBeanProvider(RpcCertificates.class));
 		Instant started = Instant.ofEpochMilli(this.application.getStartupDate());
 		return new NodeReport(this.application.getEnvironment(), started, beans().getBean(NodeProperties.class),
-				find(NodeDescription.class), find(RpcServer.class), find(RpcServices.class), find(RpcDrain.class),
+				find(NodeDescription.class), find(RpcServer.class), find(RouteTable.class), find(RpcDrain.class),
 				find(ApplicationReadiness.class), cluster, traffic(), certificates, () -> policies(clients), audit);
 	}
 

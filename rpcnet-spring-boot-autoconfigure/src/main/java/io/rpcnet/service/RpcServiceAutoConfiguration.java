@@ -39,7 +39,6 @@ import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.internal.server.route.RoutedServices;
 import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcThreads;
@@ -90,11 +89,6 @@ public final class RpcServiceAutoConfiguration {
 	SmartInitializingSingleton rpcControllerReview(RouteTable routes, ConfigurableListableBeanFactory beans,
 			Environment environment) {
 		return new ControllerReview(routes, beans, environment);
-	}
-
-	@Bean
-	RpcServices rpcServices(RouteTable routes) {
-		return new RoutedServices(routes);
 	}
 
 	@Bean

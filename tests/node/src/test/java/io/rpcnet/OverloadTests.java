@@ -21,8 +21,9 @@ import org.springframework.web.client.RestClient;
 
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcFallback;
+import io.rpcnet.internal.operations.NodeManagement;
+import io.rpcnet.internal.operations.view.NodeViews;
 import io.rpcnet.internal.wiring.ClientRuntime;
-import io.rpcnet.service.RpcServices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -74,7 +75,8 @@ class OverloadTests {
 
 	@Test
 	void operatorsSeeTheNamesOfRoutes() {
-		assertThat(node.getBean(RpcServices.class).all().get(0).methods()).extracting(RpcServices.Method::name)
+		NodeViews.Services services = (NodeViews.Services) node.getBean(NodeManagement.class).report().view("services");
+		assertThat(services.contracts().get(0).methods()).extracting(NodeViews.Method::name)
 			.containsExactly("block", "blockFor", "remaining", "remainingIn", "send", "sendMany");
 		assertThat(node.getBean(ClientRuntime.class).policies().view(0).toString())
 			.contains("methods.remainingIn.timeout", "methods.remainingIn.retry.max-attempts");

@@ -15,8 +15,8 @@ import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.internal.operations.endpoint.RpcEndpoint;
 import io.rpcnet.internal.operations.endpoint.RpcWebEndpoint;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
-import io.rpcnet.service.RpcServices;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +43,7 @@ class RpcEndpointAutoConfigurationTests {
 	@Test
 	void nodeThatIsAMemberHasIt() {
 		this.contextRunner.withPropertyValues("rpcnet.cluster.enabled=true")
-			.run((context) -> assertThat(context).hasSingleBean(RpcEndpoint.class).doesNotHaveBean(RpcServices.class));
+			.run((context) -> assertThat(context).hasSingleBean(RpcEndpoint.class).doesNotHaveBean(RouteTable.class));
 	}
 
 	@Test
@@ -70,7 +70,7 @@ class RpcEndpointAutoConfigurationTests {
 		this.contextRunner.withBean(Greeter.class)
 			.withClassLoader(new FilteredClassLoader(Endpoint.class, ConditionalOnAvailableEndpoint.class))
 			.run((context) -> assertThat(context).hasNotFailed()
-				.hasSingleBean(RpcServices.class)
+				.hasSingleBean(RouteTable.class)
 				.doesNotHaveBean(RpcEndpoint.class));
 	}
 

@@ -34,9 +34,9 @@ import io.rpcnet.internal.operations.view.NodeViews.Workers;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.ForwardedOperator;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.lifecycle.RpcDrain;
-import io.rpcnet.service.RpcServices;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -48,7 +48,7 @@ import io.rpcnet.transport.RpcServer;
  * @param properties the configured description of the node
  * @param description what this node tells others about itself, or null
  * @param server the listener, or null
- * @param exported the exported services, or null without a listener
+ * @param routes the routes of the exported services, or null without a listener
  * @param drain drains the node, or null
  * @param readiness the readiness of the application, or null
  * @param cluster describes the cluster
@@ -58,7 +58,7 @@ import io.rpcnet.transport.RpcServer;
  * @param audit records the views that other nodes request for operators
  */
 public record NodeReport(Environment environment, Instant started, NodeProperties properties,
-		@Nullable NodeDescription description, @Nullable RpcServer server, @Nullable RpcServices exported,
+		@Nullable NodeDescription description, @Nullable RpcServer server, @Nullable RouteTable routes,
 		@Nullable RpcDrain drain, @Nullable ApplicationReadiness readiness, ClusterReport cluster,
 		TrafficReport traffic, CertificateReport certificates, Supplier<Optional<CallPolicies>> policies,
 		ObjectProvider<AuditTrail> audit) {
@@ -199,8 +199,9 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 		return (this.drain != null) ? this.drain.since() : null;
 	}
 
-	private List<RpcServices.Service> services() {
-		return (this.exported != null) ? this.exported.all() : List.of();
+	private List<NodeViews.Service> services() {
+		return (this.routes != null) ? this.routes.allContracts().stream().map(NodeViews.Service::of).toList()
+				: List.of();
 	}
 
 }

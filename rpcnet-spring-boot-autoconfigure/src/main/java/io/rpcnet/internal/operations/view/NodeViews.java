@@ -14,9 +14,9 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.cluster.OtherRegions;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.tls.ChainCertificate;
 import io.rpcnet.lifecycle.RpcDrain;
-import io.rpcnet.service.RpcServices;
 import io.rpcnet.tls.RpcCertificates;
 
 /**
@@ -54,7 +54,28 @@ public final class NodeViews {
 
 	}
 
-	public record Services(List<RpcServices.Service> contracts) {
+	/**
+	 * The contracts that this node serves, including the built-in ones.
+	 *
+	 * @param contracts sorted by name, then by version
+	 */
+	public record Services(List<Service> contracts) {
+
+	}
+
+	public record Service(String name, int version, List<Method> methods) {
+
+		static Service of(Contract contract) {
+			return new Service(contract.name(), contract.version(),
+					contract.methods()
+						.stream()
+						.map((method) -> new Method(method.name(), method.interaction().toString()))
+						.toList());
+		}
+
+	}
+
+	public record Method(String name, String interaction) {
 
 	}
 

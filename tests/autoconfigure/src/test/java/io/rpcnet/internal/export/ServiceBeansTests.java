@@ -28,9 +28,10 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.service.HiddenServicesAutoConfiguration;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
-import io.rpcnet.service.RpcServices;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -80,13 +81,13 @@ class ServiceBeansTests {
 	@Test
 	void whenBeanMethodMakesAClientThenNothingListens() {
 		this.contextRunner.withUserConfiguration(Client.class)
-			.run((context) -> assertThat(context).doesNotHaveBean(RpcServices.class));
+			.run((context) -> assertThat(context).doesNotHaveBean(RouteTable.class));
 	}
 
 	@Test
 	void whenBeanMethodHidesTheAnnotationThenWarns(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Hiding.class).run((context) -> {
-			assertThat(context).doesNotHaveBean(RpcServices.class);
+			assertThat(context).doesNotHaveBean(RouteTable.class);
 			assertThat(output).contains("'counter'", CountingService.class.getName());
 		});
 	}
@@ -113,10 +114,10 @@ class ServiceBeansTests {
 	}
 
 	private static List<String> exported(AssertableApplicationContext context) {
-		return context.getBean(RpcServices.class)
-			.all()
+		return context.getBean(RouteTable.class)
+			.allContracts()
 			.stream()
-			.map(RpcServices.Service::name)
+			.map(Contract::name)
 			.filter((name) -> !name.startsWith("rpcnet."))
 			.toList();
 	}
