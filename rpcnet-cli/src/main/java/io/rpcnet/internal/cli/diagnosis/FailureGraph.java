@@ -146,7 +146,7 @@ final class FailureGraph {
 				&& NestedCalls.including(call).anyMatch(NestedCalls::areSlow);
 	}
 
-	// Older nodes do not report which method uses up a limit
+	// If the report lists no handler that uses up the limit, any call may be the cause
 	private static List<Failure> awaitedByOccupants(Failure rejected, List<Failure> made) {
 		Occupants occupants = Occupants.of(List.of(rejected));
 		Stream<Failure> calls = occupants.mainRoute()

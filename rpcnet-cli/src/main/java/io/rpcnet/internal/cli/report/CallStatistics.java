@@ -30,7 +30,7 @@ public record CallStatistics(long requests, long failures, Map<Long, Long> withi
 		for (Json entry : entries) {
 			requests += entry.number("requests");
 			failures += entry.number("failures") + entry.number("refusals");
-			// Older nodes do not report how many calls have a latency
+			// Only received calls have the number of those with a latency
 			measured += entry.number(entry.at("timed").isNull() ? "requests" : "timed");
 			entry.at("within")
 				.fields()

@@ -41,7 +41,7 @@ public final class ClusterChecks {
 		return new Check("Do all nodes answer?", "Do all nodes respond?", problems, "A node is down");
 	}
 
-	/** Older nodes respond, but have no views. */
+	/** A node that lacks a view, or denies access to it, has responded. */
 	public static boolean isUnresponsive(Json entry) {
 		String status = entry.text("status");
 		return !status.isEmpty() && !status.equals("UNIMPLEMENTED") && !deniesAccess(entry);

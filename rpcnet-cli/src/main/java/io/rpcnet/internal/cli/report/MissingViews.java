@@ -67,7 +67,7 @@ public final class MissingViews {
 		return isUnresponsive(entry) ? "no response" : "older RpcNet version";
 	}
 
-	// The oldest nodes with views lack some of them, such as the summary
+	// NOT_FOUND means that the view is newer than the node
 	public static boolean isUnresponsive(Json entry) {
 		return ClusterChecks.isUnresponsive(entry) && !entry.text("status").equals("NOT_FOUND");
 	}

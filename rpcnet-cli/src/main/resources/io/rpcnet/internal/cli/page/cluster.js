@@ -74,7 +74,7 @@ function measure(entry, select, seconds = WINDOW) {
 	calls.failures += timeouts;
 	calls.callerErrors = Math.max(0, calls.callerErrors - timeouts);
 	calls.rate = calls.requests / interval.seconds;
-	// Only newer nodes report how many calls have a latency
+	// Only received calls have the number of those with a latency
 	calls.timed = 'timed' in to ? calls.timed : calls.requests;
 	calls.estimated = 'timed' in to ? 0 : calls.requests;
 	calls.within = new Map(Object.entries(to.within || {}).map(([limit, count]) => [Number(limit), count - (from.within?.[limit] || 0)]));
@@ -99,7 +99,7 @@ function percentile({ timed, estimated, within }) {
 	}
 	const limits = [...within.keys()].sort((one, other) => one - other);
 	const found = limits.find((limit) => within.get(limit) >= 0.99 * timed);
-	// On older nodes, the remaining calls may be streams or rejected calls instead of slow ones
+	// Of sent calls, the remaining ones may be streams or rejected calls instead of slow ones
 	return found !== undefined ? '≤ ' + found + ' ms' : estimated > 0 ? '' : '> ' + limits[limits.length - 1] + ' ms';
 }
 

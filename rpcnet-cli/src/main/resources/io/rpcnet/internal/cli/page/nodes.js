@@ -5,7 +5,7 @@ const MANY = 30;           // the number of nodes above which equal ones share a
 const opened = new Set();  // the groups whose nodes are shown
 
 function renderTotal() {
-	// A worker also counts each call that a director forwards. Older directors do not report their own methods
+	// A worker also counts each call that a director forwards, so only the methods of a director itself count
 	const live = liveNodes();
 	const onlyDirectors = live.every((entry) => entry.node.role === 'director');
 	const calls = combine(live.flatMap((entry) => entry.node.role !== 'director' || onlyDirectors ? [received(entry)]

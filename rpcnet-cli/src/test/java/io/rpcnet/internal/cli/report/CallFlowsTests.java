@@ -64,9 +64,9 @@ class CallFlowsTests {
 
 	@Test
 	void callsWithoutALatencyAreNotReportedAsSlow() {
-		Json older = JsonReader.read("{\"requests\": 10, \"within\": {\"5\": 9, \"1000\": 9}}");
-		assertThat(CallStatistics.of(List.of(older)).slowest()).isEmpty();
-		assertThat(CallStatistics.of(List.of(older.with("timed", older.at("requests")))).slowest())
+		Json sent = JsonReader.read("{\"requests\": 10, \"within\": {\"5\": 9, \"1000\": 9}}");
+		assertThat(CallStatistics.of(List.of(sent)).slowest()).isEmpty();
+		assertThat(CallStatistics.of(List.of(sent.with("timed", sent.at("requests")))).slowest())
 			.isEqualTo("> 1000 ms");
 	}
 
