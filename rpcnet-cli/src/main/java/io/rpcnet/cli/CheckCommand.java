@@ -44,18 +44,6 @@ final class CheckCommand {
 				checkCluster(node);
 			}
 		}
-		catch (CallFailedException ex) {
-			if (!ex.isUnimplemented()) {
-				throw ex;
-			}
-			List<String> reason = List.of("Not checked: the queried node runs an older RpcNet version");
-			checks(Collections.nCopies(4, List.of()), List.of(), Instant.now(), Instant.now())
-				.forEach((check) -> print(check.withUnchecked(reason)));
-			if (this.session.line().has("--calls")) {
-				print(new Diagnosis(List.of(), Instant.now()).check().withUnchecked(reason));
-			}
-			this.session.terminal().warn("This node runs an older RpcNet version and cannot report on its cluster.");
-		}
 		return this.worst;
 	}
 

@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.rpcnet.internal.cli.call.Catalog;
-import io.rpcnet.internal.cli.connection.CallFailedException;
 import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.CallFlows;
 import io.rpcnet.internal.cli.report.CallStatistics;
 import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.NodeCalls;
-import io.rpcnet.internal.cli.report.OlderNodes;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.NodeMessages;
@@ -52,12 +50,6 @@ final class NodesCommand {
 			this.earlier = byId(node.views("calls").get(0));
 			this.terminal.pause(INTERVAL);
 			show(node, false);
-		}
-		catch (CallFailedException ex) {
-			if (!ex.isUnimplemented()) {
-				throw ex;
-			}
-			new OlderNodes(this.session).show();
 		}
 	}
 
@@ -102,8 +94,8 @@ final class NodesCommand {
 	}
 
 	/**
-	 * Add what only the summaries have: the calls of nodes without a listener, calls
-	 * without a node, and the callers of older nodes.
+	 * Add what only the summaries have: the calls of nodes without a listener, and calls
+	 * without a node.
 	 */
 	private static List<Json> withSummaries(NodeClient node, List<Json> entries) {
 		Map<String, Json> summaries = byId(node.optionalViews("summary"));
@@ -139,7 +131,7 @@ final class NodesCommand {
 		return (state.equals("UP") && isNotReady(entry, states)) ? "NOT_READY" : state;
 	}
 
-	// Older nodes lack the field
+	// A node that denies access has no view
 	private static boolean isNotReady(Json entry, Map<String, Json> states) {
 		Json ready = states.getOrDefault(NodeIds.of(entry), Json.NULL).at("ready");
 		return !ready.isNull() && !ready.isTrue();
@@ -176,8 +168,8 @@ final class NodesCommand {
 					ClusterChecks.howToResume(label));
 		}
 		if (hidesDetails(entry)) {
-			this.terminal.warn("%s reports no details: it runs an older RpcNet version, "
-					+ "or its 'rpcnet.security.directors' does not list the director.", label);
+			this.terminal.warn("%s reports no details: its 'rpcnet.security.directors' does not list the director.",
+					label);
 		}
 		else if (ClusterChecks.deniesAccess(entry)) {
 			String failure = entry.text("failure");

@@ -121,10 +121,6 @@ public record NodeService(Supplier<NodeManagement> management) implements NodeOp
 		return this.management.get()
 			.others()
 			.ask(other, CHANGE, NodeManagement.JSON.get().writeValueAsBytes(passedOn), caller)
-			.onErrorMap((failure) -> failure instanceof RpcException known && known.status() == RpcStatus.UNIMPLEMENTED,
-					(failure) -> new RpcException(RpcStatus.UNIMPLEMENTED,
-							"Node '%s' runs an earlier version of RpcNet. Use its actuator endpoint."
-								.formatted(other.label())))
 			.publishOn(RpcScheduler.REQUESTS.get())
 			.map((content) -> NodeManagement.JSON.get().readTree(content));
 	}

@@ -184,23 +184,6 @@ class ClusterCommandsTests {
 	}
 
 	@Test
-	void listsOlderNodesWithoutMetrics() {
-		try (StubCluster earlier = new StubCluster((route, argument) -> switch (route) {
-			case "rpcnet.Catalog.services" ->
-				"{\"contracts\": [{\"name\": \"shop.Stock\"}, {\"name\": \"rpcnet.Health\"}]}";
-			case "rpcnet.Health.health" -> "{\"version\": \"1.0\"}";
-			default -> null;
-		})) {
-			assertThat(earlier.run().out()).contains("UP     1.0      shop.Stock\n");
-			CommandRun check = earlier.run("check");
-			assertThat(check.status()).isEqualTo(3);
-			assertThat(check.out().lines()).filteredOn((line) -> line.startsWith("unknown")).hasSize(9);
-			assertThat(earlier.run("check", "--calls").out().lines()).endsWith("unknown  Do calls succeed?",
-					"     Not checked: the queried node runs an older RpcNet version");
-		}
-	}
-
-	@Test
 	void nodesThatShowNothingToTheCallerAreNotCalledDown() {
 		try (StubCluster queried = new StubCluster((route, argument) -> switch (route) {
 			case "rpcnet.Health.health" -> "{}";
@@ -297,18 +280,6 @@ class ClusterCommandsTests {
 
 	private static RuntimeException error(int code, String status, String message) {
 		return new CustomRSocketException(code, "{\"status\":\"%s\",\"message\":\"%s\"}".formatted(status, message));
-	}
-
-	@Test
-	void whenOlderDirectorHasRegionsThenUndescribedContractIsCalled() {
-		try (StubCluster director = new StubCluster((route, argument) -> switch (route) {
-			case "rpcnet.Catalog.contract" -> "{\"contracts\": []}";
-			case "rpcnet.Node.view" -> "{\"regions\": [{\"name\": \"west\", \"connected\": true}]}";
-			case "shop.Stock.count" -> "3";
-			default -> null;
-		})) {
-			assertThat(director.run("call", "shop.Stock.count", "tea").out()).isEqualTo("3\n");
-		}
 	}
 
 }

@@ -90,10 +90,6 @@ final class CalleeFinder {
 				return lastResort;
 			}
 			for (NodeClient node : withoutContract) {
-				if (mayFailOver(node)) {
-					unused.remove(node);
-					return new Callee(node, undescribed(), CallOptions.NONE);
-				}
 				reason = (reason != null) ? reason : DrainingWorkers.find(node, this.contract, this.version);
 			}
 		}
@@ -151,26 +147,7 @@ final class CalleeFinder {
 			throw new UsageException("there is no method '%s'; %s has %s".formatted(this.route, this.contract,
 					String.join(", ", new TreeSet<>(Catalog.names(catalog.methods())))));
 		}
-		return (method == null && catalog.forwarded().contains(this.contract)) ? undescribed() : method;
-	}
-
-	private Method undescribed() {
-		return Method.unknown(this.route, this.version,
-				"the director's 'rpcnet.Catalog' has no description of '%s'".formatted(this.contract));
-	}
-
-	/**
-	 * Older directors forward calls to other regions without describing their contracts.
-	 */
-	private static boolean mayFailOver(NodeClient node) {
-		try {
-			return !node.connection().isDraining()
-					&& node.view("workers").stream("regions").anyMatch((region) -> region.at("connected").isTrue());
-		}
-		catch (CallFailedException ex) {
-			// The missing contract is the more useful error
-			return false;
-		}
+		return method;
 	}
 
 	private CallFailedException skip(Address address, Trace trace, String state, String advice) {

@@ -45,13 +45,7 @@ public record Catalog(List<Json> contracts, List<String> forwarded) {
 			if (ex.status().equals("NOT_FOUND")) {
 				return new Catalog(List.of(), List.of());
 			}
-			if (!ex.isUnimplemented()) {
-				throw ex;
-			}
-			// An older node
-			Catalog all = all(node);
-			return new Catalog(all.contracts.stream().filter((entry) -> entry.text("name").equals(contract)).toList(),
-					all.forwarded);
+			throw ex;
 		}
 	}
 

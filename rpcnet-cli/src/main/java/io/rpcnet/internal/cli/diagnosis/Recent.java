@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 import io.rpcnet.internal.cli.json.Json;
 
 /**
- * The recent calls of a node, as its {@code RecentReport} describes them. What an older
- * node does not report is empty or zero.
+ * The recent calls of a node, as its {@code RecentReport} describes them. What the report
+ * omits is empty or zero.
  */
 record Recent(boolean present, long millis, List<Calls> methods, List<Calls> callers, List<Calls> peers,
 		List<Wait> waits, List<Wait> callbacks, List<Calls> nested, List<Busy> busy, List<PileUp> pileUps,
@@ -55,14 +55,6 @@ record Recent(boolean present, long millis, List<Calls> methods, List<Calls> cal
 
 	Optional<Trend> trendOf(String route) {
 		return this.trends.stream().filter((trend) -> trend.route().equals(route)).findFirst();
-	}
-
-	/**
-	 * Return whether the node lists its running handlers. Older nodes report neither
-	 * those nor their heap.
-	 */
-	boolean listsHandlers() {
-		return this.heap.maxBytes() > 0;
 	}
 
 	List<PileUp> pileUps(Side side) {

@@ -129,7 +129,7 @@ record Surroundings(List<Report> nodes, String route) {
 
 	// Queued calls have no thread either
 	private boolean needsNoThread(Report node) {
-		return node.recent.listsHandlers() && node.recent.busyOf(this.route).findAny().isEmpty()
+		return node.recent.present() && node.recent.busyOf(this.route).findAny().isEmpty()
 				&& Lists.sum(node.recent.waitsOf(this.route).toList(), Recent.Wait::count) < Failure.MIN_COUNT
 				&& node.failures.stream().noneMatch((failure) -> failure.is(Reason.LIMIT))
 				&& (node.recent.busy().isEmpty() || hasLeftQueue(node));

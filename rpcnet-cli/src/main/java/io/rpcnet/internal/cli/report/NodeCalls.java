@@ -31,8 +31,7 @@ public record NodeCalls(Json before, Json now) {
 		// In a summary, the failures already include the denied calls
 		Json merged = !calls.isNull() ? calls : summary.with("sent",
 				Json.of(summary.stream("sent").map((sent) -> sent.with("refusals", 0)).toList()));
-		return merged.with("recent", summary.at("recent"))
-			.with("callers", (merged.at("callers").isNull() ? summary : merged).at("callers"));
+		return merged.with("recent", summary.at("recent"));
 	}
 
 	/**

@@ -6,8 +6,7 @@ const MAX_FLOW_ROWS = 50;
 function flows(seconds) {
 	const sampled = liveNodes().filter((entry) => entry.samples.length > 0);
 	const labels = new Set([...known.values()].map((entry) => entry.node.label));
-	const reported = sampled.flatMap((entry) => withoutOwnCalls(entry,
-		[...last(entry).callers.values()].flatMap((caller) => callerFlows(entry, caller, seconds)), seconds));
+	const reported = sampled.flatMap((entry) => [...last(entry).callers.values()].flatMap((caller) => callerFlows(entry, caller, seconds)));
 	const indirect = new Set(reported.map((flow) => flow.member));
 	return [...reported, ...sampled.flatMap((entry) => [...last(entry).sent.keys()]
 		// A node that calls through directors has only their addresses, and the directors report these calls
@@ -30,22 +29,6 @@ function callerFlows(called, caller, seconds) {
 	// Excludes the earlier calls of members that have left
 	const everCalled = caller.requests > sum((caller.nodes || []).map((part) => part.requests));
 	return rest.requests > 0 || (everCalled && rest.connections > 0) ? [...found, rest] : found;
-}
-
-// Older nodes count a member without an RPC listener only under its certificate name, although the member that serves
-// the page also reports these calls. That name is certain only if there is no other
-function withoutOwnCalls(called, reported, seconds) {
-	const own = combine(liveNodes().filter((entry) => !entry.node.rpcAddress)
-		.map((entry) => measure(entry, (one) => one.sent.get(called.node.label), seconds)));
-	const active = reported.filter((flow) => flow.requests > 0);
-	if ('timed' in (last(called).received ?? {}) || own.requests === 0 || active.length !== 1) {
-		return reported;
-	}
-	const [flow] = active;
-	const requests = flow.requests - own.requests;
-	// The two nodes are not sampled at the same instant
-	return [...reported.filter((other) => other !== flow),
-		...requests > 2 + 0.1 * own.requests ? [{ ...flow, requests, rate: flow.rate * requests / flow.requests }] : []];
 }
 
 // Merges the flows between the same boxes, because several nodes may share a box

@@ -21,8 +21,8 @@ function services() {
 	});
 }
 
-// False if the node denies access, or runs an older version that counts calls but not by method
-const reportsMethods = ({ view, node }) => view && (view.methods || !view.received?.requests || node.role === 'director');
+// A node that denies access has no view
+const reportsMethods = (entry) => Boolean(entry.view);
 
 function missingMetrics(entries) {
 	const labels = entries.filter((entry) => !reportsMethods(entry)).map((entry) => entry.node.label).sort(naturally);

@@ -212,13 +212,12 @@ class ServicesPageIT {
 					known.clear();
 					[0, 10].forEach((requests) => {
 						const time = new Date(requests * 1000).toISOString();
-						learn([{ node: node('web'), view: { time, sent: [{ node: 'old', requests, failures: requests, refusals: requests }] } },
-							{ node: node('old', 'a'), view: { time, received: { requests }, callers: [{ name: 'localhost', requests }] } },
-							{ node: node('new', 'b'), view: { time } }, { node: node('closed', 'c'), status: 'PERMISSION_DENIED' }]);
+						learn([{ node: node('busy', 'a'), view: { time, received: { requests }, methods: [{ route: 't.S.m', requests }] } },
+							{ node: node('idle', 'b'), view: { time } }, { node: node('closed', 'c'), status: 'PERMISSION_DENIED' }]);
 					});
 					render();
 					return document.body.textContent;""")
-			.asString()).contains("partial: none are reported by closed, old").doesNotContain("localhostold");
+			.asString()).contains("partial: none are reported by closed.");
 	}
 
 	@Test
