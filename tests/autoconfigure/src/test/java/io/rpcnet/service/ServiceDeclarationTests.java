@@ -79,10 +79,11 @@ class ServiceDeclarationTests {
 	}
 
 	@Test
-	void valuesThatArriveAsAnotherClassWarn(CapturedOutput output) {
-		start(LookupService.class, LISTED + CodedException.class.getName());
-		assertThat(output).contains("[lost-property:java.io.Serializable]",
-				"[lost-property:" + CodedException.class.getName());
+	void valuesThatArriveAsAnotherClassWarn() {
+		assertThatRuntimeException()
+			.isThrownBy(() -> start(LookupService.class, FAIL, LISTED + CodedException.class.getName()))
+			.withMessageContainingAll("[lost-property:java.io.Serializable]",
+					"[lost-property:" + CodedException.class.getName());
 	}
 
 	@Test
