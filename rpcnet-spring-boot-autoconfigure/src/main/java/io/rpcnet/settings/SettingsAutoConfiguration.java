@@ -17,6 +17,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.core.io.ResourceLoader;
@@ -28,6 +29,7 @@ import io.rpcnet.internal.migration.DubboFilters;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.EmptySettingsBindHandler;
 import io.rpcnet.internal.settings.RawPropertyText;
+import io.rpcnet.internal.settings.RemovedProperties;
 import io.rpcnet.internal.settings.UnitlessDurationBindHandler;
 import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
 import io.rpcnet.lifecycle.WarningProperties;
@@ -42,6 +44,7 @@ import io.rpcnet.lifecycle.WarningProperties;
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 @Conditional(OnSettingsCondition.class)
 @EnableConfigurationProperties(WarningProperties.class)
+@ImportRuntimeHints(RemovedProperties.Hints.class)
 public final class SettingsAutoConfiguration {
 
 	@Bean

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.util.PatternMatchUtils;
@@ -37,7 +38,9 @@ public final class StartupWarnings {
 
 	private static final ThreadLocal<@Nullable StartupWarnings> current = new ThreadLocal<>();
 
-	private final WarningProperties properties;
+	private final boolean fail;
+
+	private final List<String> ignored;
 
 	private final Set<String> reported = new ConcurrentSkipListSet<>();
 
@@ -46,17 +49,20 @@ public final class StartupWarnings {
 	private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
 	public StartupWarnings(WarningProperties properties) {
-		this.properties = properties;
-		for (String ignored : properties.ignore()) {
-			List<String> ids = Stream.of(StartupWarning.values()).map(StartupWarning::id).toList();
-			if (!ids.contains(ignored.split(":", 2)[0])) {
-				throw new FailureAnalyzedException(
-						"'%s' contains '%s', which does not begin with the id of a warning.".formatted(IGNORE,
-								Printable.text(ignored)),
-						"Copy the text between the brackets at the end of the warning. The ids are %s."
-							.formatted(String.join(", ", ids)));
-			}
+		this.fail = properties.fail();
+		this.ignored = properties.ignore().stream().filter(StartupWarnings::hasKnownId).toList();
+	}
+
+	// The id may be that of a warning that has been removed
+	private static boolean hasKnownId(String ignored) {
+		String id = ignored.split(":", 2)[0];
+		if (Stream.of(StartupWarning.values()).map(StartupWarning::id).anyMatch(id::equals)) {
+			return true;
 		}
+		LoggerFactory.getLogger(StartupWarnings.class)
+			.info("'{}' contains '{}', which has no effect, because no warning has the id '{}'", IGNORE,
+					Printable.text(ignored), Printable.text(id));
+		return false;
 	}
 
 	/** Return the instance of an application, or else one that only logs. */
@@ -102,7 +108,7 @@ public final class StartupWarnings {
 	 * warnings fail the startup.
 	 */
 	public void expect(Runnable check) {
-		if (this.properties.fail()) {
+		if (this.fail) {
 			this.deferred.add(check);
 		}
 	}
@@ -131,7 +137,7 @@ public final class StartupWarnings {
 		if (ignores(warning, subject)) {
 			return null;
 		}
-		if (this.properties.fail()) {
+		if (this.fail) {
 			this.fatal.add(line);
 		}
 		return this.reported.add(line) ? line : null;
@@ -140,8 +146,7 @@ public final class StartupWarnings {
 	/** Return whether the application silences a warning about a subject. */
 	public boolean ignores(StartupWarning warning, String subject) {
 		String name = name(warning, subject);
-		return this.properties.ignore()
-			.stream()
+		return this.ignored.stream()
 			.anyMatch((ignored) -> ignored.equals(warning.id()) || PatternMatchUtils.simpleMatch(ignored, name));
 	}
 

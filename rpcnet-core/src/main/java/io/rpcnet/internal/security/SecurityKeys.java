@@ -18,6 +18,7 @@ import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.RelaxedName;
+import io.rpcnet.internal.settings.RemovedProperties;
 import io.rpcnet.internal.settings.WrittenProperties.Written;
 
 /**
@@ -104,7 +105,7 @@ public final class SecurityKeys {
 				check(property, methods);
 			}
 			catch (FailureAnalyzedException ex) {
-				if (!this.foreign.test(property.key())) {
+				if (!this.foreign.test(property.key()) && !RemovedProperties.contain(property.key())) {
 					throw ex;
 				}
 			}

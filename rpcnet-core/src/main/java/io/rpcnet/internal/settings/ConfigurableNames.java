@@ -23,7 +23,8 @@ public record ConfigurableNames(String parent, String what, Collection<String> n
 
 	/**
 	 * Reject keys that are not components of a record. Such a key would have no effect.
-	 * Usually it is the rest of a name that was split at a dot or an underscore.
+	 * Usually it is the rest of a name that was split at a dot or an underscore. Accepts
+	 * {@link RemovedProperties}.
 	 * @param keys the value of the parent key, which is checked if it is a map
 	 * @param type the record
 	 * @param parent the parent key
@@ -38,8 +39,19 @@ public record ConfigurableNames(String parent, String what, Collection<String> n
 				.sorted()
 				.toList();
 			ConfigurableNames components = new ConfigurableNames(parent, "properties of " + what, names, "");
-			set.keySet().forEach((key) -> components.name(String.valueOf(key)));
+			set.forEach((key, value) -> {
+				String name = String.valueOf(key);
+				if (RelaxedName.of(name).among(names).isEmpty() && !isRemoved(key(parent, name), value)) {
+					throw components.unknown(name);
+				}
+			});
 		}
+	}
+
+	private static boolean isRemoved(String key, @Nullable Object value) {
+		return RemovedProperties.contain(key) || (value instanceof Map<?, ?> nested && nested.entrySet()
+			.stream()
+			.allMatch((entry) -> isRemoved(key(key, String.valueOf(entry.getKey())), entry.getValue())));
 	}
 
 	/**

@@ -15,7 +15,7 @@ import io.rpcnet.cluster.NodeProperties;
 
 /**
  * The properties that this library has, from the metadata that the build generates for
- * the completion of keys in editors.
+ * the completion of keys in editors. Omits {@link RemovedProperties}.
  *
  * @param metadata the content of the file; empty where it is missing, as in a native
  * image
@@ -27,6 +27,10 @@ record KnownSettings(String metadata) {
 	private static final String PROPERTIES = "\"properties\":";
 
 	private static final String NAME = "\"name\": \"";
+
+	private static final String REMOVED = "\"level\": \"error\"";
+
+	private static final Pattern NAMES = Pattern.compile(NAME + "(rpcnet\\.[^\"]+)");
 
 	private static final Pattern CONTAINER_OF_RECORDS = Pattern.compile(
 			"\"name\": \"(rpcnet\\.[^\"]+)\",\\s+\"type\": \"java.util.(?:Map<java.lang.String,|List<)(io\\.rpcnet\\.[^\">]+)>\"");
@@ -48,22 +52,30 @@ record KnownSettings(String metadata) {
 
 	/** Return whether a property has exactly this name. */
 	boolean lists(String name) {
-		return this.metadata.indexOf(NAME + name + '"', this.metadata.indexOf(PROPERTIES)) >= 0;
+		return exists(this.metadata.indexOf(NAME + name + '"', this.metadata.indexOf(PROPERTIES)));
 	}
 
 	/**
 	 * Return the names below {@code rpcnet}.
 	 */
 	List<String> names() {
-		// The generator writes each name on its own line. A JSON parser would take longer
-		// than the rest of startup
-		return this.metadata.substring(Math.max(0, this.metadata.indexOf(PROPERTIES)))
-			.lines()
-			.map(String::strip)
-			.filter((line) -> line.startsWith(NAME + "rpcnet."))
-			.map((line) -> line.substring(NAME.length(), line.lastIndexOf('"')))
+		// A JSON parser would take longer than the rest of startup
+		return NAMES.matcher(this.metadata)
+			.region(Math.max(0, this.metadata.indexOf(PROPERTIES)), this.metadata.length())
+			.results()
+			.filter((found) -> exists(found.start()))
+			.map((found) -> found.group(1))
 			.distinct()
 			.toList();
+	}
+
+	/** Return whether there is an entry at an index, and its property is not removed. */
+	private boolean exists(int entry) {
+		if (entry < 0) {
+			return false;
+		}
+		int next = this.metadata.indexOf(NAME, entry + 1);
+		return !this.metadata.substring(entry, (next < 0) ? this.metadata.length() : next).contains(REMOVED);
 	}
 
 	/**
@@ -73,6 +85,7 @@ record KnownSettings(String metadata) {
 	Map<String, String> containersOfRecords() {
 		return CONTAINER_OF_RECORDS.matcher(this.metadata)
 			.results()
+			.filter((found) -> exists(found.start()))
 			.collect(Collectors.toMap((found) -> found.group(1), (found) -> found.group(2)));
 	}
 

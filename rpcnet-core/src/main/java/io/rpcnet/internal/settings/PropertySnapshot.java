@@ -7,8 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -48,13 +46,7 @@ public final class PropertySnapshot {
 	 * that a refresh applies.
 	 */
 	public static boolean isPolicy(String key) {
-		ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
-		return POLICY
-			.matcher(IntStream.range(0, name.getNumberOfElements())
-				.mapToObj((index) -> RelaxedName.of(name.getElement(index, ConfigurationPropertyName.Form.ORIGINAL))
-					.letters())
-				.collect(Collectors.joining(".")))
-			.matches();
+		return POLICY.matcher(RelaxedName.path(key)).matches();
 	}
 
 	public static boolean isRefreshable(String key) {

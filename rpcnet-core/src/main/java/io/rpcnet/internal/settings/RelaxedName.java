@@ -4,9 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
  * A name reduced to what matters when it is the key of a property. Case, dashes and dots
@@ -25,6 +27,18 @@ public record RelaxedName(String letters) {
 		StringBuilder letters = new StringBuilder();
 		name.codePoints().filter(Character::isLetterOrDigit).forEach(letters::appendCodePoint);
 		return new RelaxedName(letters.toString().toLowerCase(Locale.ROOT));
+	}
+
+	/**
+	 * Reduce each element of a key to its letters and digits.
+	 * @param key the key of a property
+	 * @return the reduced elements, separated by dots
+	 */
+	static String path(String key) {
+		ConfigurationPropertyName name = ConfigurationPropertyName.adapt(key, '.');
+		return IntStream.range(0, name.getNumberOfElements())
+			.mapToObj((index) -> of(name.getElement(index, ConfigurationPropertyName.Form.ORIGINAL)).letters)
+			.collect(Collectors.joining("."));
 	}
 
 	/**

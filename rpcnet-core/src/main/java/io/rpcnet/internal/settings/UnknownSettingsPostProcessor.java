@@ -25,7 +25,7 @@ import io.rpcnet.internal.settings.WrittenProperties.Written;
 /**
  * Warns of unknown properties below {@code rpcnet}. Boot ignores them, so that a typing
  * error would go unnoticed. Runs before beans are created, because one may fail for lack
- * of the misspelt property.
+ * of the misspelt property. {@link RemovedProperties} are only logged.
  */
 public record UnknownSettingsPostProcessor(Environment environment) {
 
@@ -124,6 +124,11 @@ public record UnknownSettingsPostProcessor(Environment environment) {
 	}
 
 	private static void warn(ConfigurationPropertyName name, String nearest, String origin) {
+		String reason = RemovedProperties.reason(name.toString());
+		if (reason != null) {
+			logger.info("'{}' has been removed and has no effect. {} It comes from {}", name, reason, origin);
+			return;
+		}
 		StartupWarning.UNKNOWN_PROPERTY.reportFor(name, logger,
 				"'{}' does not exist and has no effect. Did you mean '{}'? It comes from {}", name, nearest, origin);
 	}

@@ -158,6 +158,8 @@ class DeployFilesIT {
 			try (InputStream content = file.openStream()) {
 				new JsonMapper().readTree(content)
 					.get("properties")
+					.valueStream()
+					.filter((property) -> !property.at("/deprecation/level").asString("").equals("error"))
 					.forEach((property) -> names.add(letters(property.get("name").asString())));
 			}
 		}

@@ -86,13 +86,6 @@ class StartupWarningsTests {
 				"[request-parameter:shop.Stock]");
 	}
 
-	@Test
-	void unknownIdIsRejected() {
-		assertThatRuntimeException()
-			.isThrownBy(() -> this.nodes.start(Shop.class, "--rpcnet.warnings.ignore=lost-properties"))
-			.withMessageContaining("'rpcnet.warnings.ignore' contains 'lost-properties'");
-	}
-
 	private static Stream<String> ids(String text) {
 		return Pattern.compile("(?m) \\[(\\S+)]$").matcher(text).results().map((found) -> found.group(1));
 	}
