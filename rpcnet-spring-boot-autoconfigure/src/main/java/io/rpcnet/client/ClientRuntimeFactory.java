@@ -1,9 +1,11 @@
 package io.rpcnet.client;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
@@ -27,8 +29,10 @@ import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.OwnBeans;
@@ -36,7 +40,6 @@ import io.rpcnet.internal.settings.Refreshable;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
-import io.rpcnet.internal.wiring.CallPoliciesFactory;
 import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.transport.ServerProperties;
@@ -45,9 +48,22 @@ import io.rpcnet.transport.ServerProperties;
  * Validates the properties of clients, and creates the {@link ClientRuntime}.
  *
  * @param properties the properties under {@code rpcnet.client}
- * @param application provides the imported contracts, the formats and TLS
+ * @param application provides the tokens, and shows which parts are not inherited
+ * @param imports the contracts that have a client bean
+ * @param codecs the application's own formats
+ * @param server the properties whose TLS is the default of clients
+ * @param loops the event loops, which only connections need
+ * @param tlsContexts provides TLS
+ * @param withholding the tokens that a director keeps from attached workers
+ * @param serverParts the parts of the server whose limits a refresh changes
+ * @param security reports whether a refresh of the security properties has failed
+ * @param audit records each refresh
  */
-record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicationContext application) {
+record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicationContext application,
+		ObjectProvider<ImportedContract> imports, ObjectProvider<PayloadCodec> codecs,
+		ObjectProvider<ServerProperties> server, ObjectProvider<EventLoops> loops,
+		ObjectProvider<TlsContexts> tlsContexts, ObjectProvider<TokenWithholding> withholding,
+		CallPolicies.Server serverParts, ObjectProvider<SecurityRefresh> security, ObjectProvider<AuditTrail> audit) {
 
 	ClientRuntime create(NodeProperties node, CallLocals locals) {
 		ClientPropertiesReader reader = new ClientPropertiesReader(this.properties);
@@ -56,9 +72,9 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 		ClientSettings settings = settings(this.properties);
 		PeerIdentityPolicy servers = new PeerIdentityPolicyReader().client(settings, external)
 			.director(environment)
-			.imported(beans().getBeanProvider(ImportedContract.class))
+			.imported(this.imports)
 			.warnIfEmpty(environment)
-			.read(this::isEncrypted, () -> loops().areInMemory());
+			.read(this::isEncrypted, () -> this.loops.getObject().areInMemory());
 		// The first client may be created after the startup
 		StartupWarnings warnings = StartupWarnings.current();
 		Lazy<CallPolicies> policies = new Lazy<>(() -> policies(settings));
@@ -69,8 +85,10 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	}
 
 	private CallPolicies policies(ClientSettings settings) {
-		return CallPoliciesFactory.create(this.application,
-				new CallPolicies.Clients(new Refreshable<>(settings), this::settings, this::methods));
+		return new CallPolicies(this.application.getEnvironment(),
+				Instant.ofEpochMilli(this.application.getStartupDate()),
+				new CallPolicies.Clients(new Refreshable<>(settings), this::settings, this::methods), this.serverParts,
+				this.security, this.audit);
 	}
 
 	private ClientSettings settings(RpcClientProperties current) {
@@ -83,12 +101,12 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	}
 
 	private List<String> mimeTypes() {
-		List<PayloadCodec> own = beans().getBeanProvider(PayloadCodec.class).orderedStream().toList();
+		List<PayloadCodec> own = this.codecs.orderedStream().toList();
 		return PayloadCodecs.with(own).stream().map(PayloadCodec::mimeType).toList();
 	}
 
 	private List<Contract> imported() {
-		return beans().getBeanProvider(ImportedContract.class).stream().map(ImportedContract::read).toList();
+		return this.imports.stream().map(ImportedContract::read).toList();
 	}
 
 	private Stream<ContractMethod> methods() {
@@ -101,13 +119,13 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	private ClientTokens tokens(ClientSettings settings, CallLocals locals) {
 		return new TokenSettingsReader(beans(), DeferredBeans.of(this.application), locals).read(
 				this.properties.token(), settings.contracts(), this::isEncrypted,
-				beans().getBeanProvider(TokenWithholding.class).getIfAvailable(() -> TokenWithholding.NONE));
+				this.withholding.getIfAvailable(() -> TokenWithholding.NONE));
 	}
 
 	private RpcConnectionFactory sockets(ClientPropertiesReader reader, ClientSettings settings) {
-		EventLoops loops = loops();
+		EventLoops loops = this.loops.getObject();
 		return reader.connectionFactory(settings, () -> loops, (isEncrypted() && !loops.areInMemory())
-				? reader.tls("The RPC client", beans().getBean(TlsContexts.class)) : null, introductions());
+				? reader.tls("The RPC client", this.tlsContexts.getObject()) : null, introductions());
 	}
 
 	/** Determine how this node introduces itself on each new connection. */
@@ -125,11 +143,7 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 	}
 
 	private boolean isEncrypted() {
-		return new ClientPropertiesReader(this.properties).isEncrypted(beans().getBean(ServerProperties.class));
-	}
-
-	private EventLoops loops() {
-		return beans().getBean(EventLoops.class);
+		return new ClientPropertiesReader(this.properties).isEncrypted(this.server.getObject());
 	}
 
 	private ConfigurableListableBeanFactory beans() {

@@ -2,9 +2,10 @@ package io.rpcnet.client;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
@@ -13,6 +14,7 @@ import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.strategy.NodeIdentities;
+import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.Side;
@@ -23,8 +25,6 @@ import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.RoutingConnector;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.observability.CallObservers;
-import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
@@ -37,37 +37,44 @@ import io.rpcnet.transport.ServerProperties;
  *
  * @param properties the properties under {@code rpcnet.client}
  * @param runtime the parts that all outgoing calls share
- * @param beans provides the other parts, some of which only members or directors have
+ * @param loops the event loops, which only connections need
+ * @param monitor returns the monitor that counts dropped one-way calls
+ * @param nodeMonitors measures each node, missing without metrics
  */
-record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runtime, ListableBeanFactory beans) {
+record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runtime, ObjectProvider<EventLoops> loops,
+		Supplier<CallMonitor> monitor, ObjectProvider<NodeMonitor.Source> nodeMonitors) {
 
 	/**
 	 * Create the connections of typed clients.
+	 * @param gossip whether the nodes are the members of this node's cluster
+	 * @param attached the attached workers, missing unless this node is a director
+	 * @param notices announces the readiness of a director
+	 * @param reachability records the connections to members, missing outside of a
+	 * cluster
 	 */
-	NodeConnections forClients(NodeSource source) {
-		NodeDirectory nodes = source.open();
+	NodeConnections forClients(NodeDirectory nodes, boolean gossip, ObjectProvider<AttachedWorkers> attached,
+			ObjectProvider<ServerNotices> notices, ObjectProvider<Reachability> reachability) {
 		if (nodes.membership() == null && !this.runtime.settings().hasAddresses()) {
 			// There is nothing to connect to, so TLS need not be configured
 			return new NodeConnections(nodes,
 					(address, member, fixed, trusted) -> Mono
 						.error(new IllegalStateException("Not a member of a cluster")),
-					() -> this.beans.getBean(EventLoops.class), this.runtime::countConnections,
-					(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(this.runtime.balancing()));
+					this.loops::getObject, this.runtime::countConnections, (label) -> NodeMonitor.NONE,
+					SelectionRules.unrestricted(this.runtime.balancing()));
 		}
 		// Created first, so that the event loops are closed after the connections
-		EventLoops shared = this.beans.getBean(EventLoops.class);
+		EventLoops shared = this.loops.getObject();
 		RpcConnectionFactory sockets = this.runtime.sockets().get();
-		AttachedWorkers workers = OwnBeans.provider(AttachedWorkers.class, this.beans).getIfAvailable();
+		AttachedWorkers workers = attached.getIfAvailable();
 		NodeIdentities identities = new NodeIdentities((name) -> workers != null && workers.grants().covers(name));
 		NodeConnections connections = create(nodes, shared, sockets, workers,
 				new SelectionRules(this.runtime.balancing(), identities, this.runtime.servers()));
 		if (workers != null) {
-			this.beans.getBeanProvider(ServerNotices.class)
-				.ifAvailable((notices) -> connections.reportTo(notices.readiness()));
+			notices.ifAvailable((server) -> connections.reportTo(server.readiness()));
 		}
-		if (source.isGossip()) {
+		if (gossip) {
 			// Nodes from other sources do not have the ids of members
-			OwnBeans.provider(Reachability.class, this.beans).ifAvailable(connections::reportTo);
+			reachability.ifAvailable(connections::reportTo);
 		}
 		return connections;
 	}
@@ -75,7 +82,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 	/** Return a function that creates the connections to the directors of a region. */
 	Function<OverflowSettings.Region, NodeConnections> forRegions(ServerProperties server, TlsContexts tlsContexts) {
 		// As above, the event loops are created first
-		EventLoops shared = this.beans.getBean(EventLoops.class);
+		EventLoops shared = this.loops.getObject();
 		ClientPropertiesReader reader = new ClientPropertiesReader(this.properties);
 		boolean encrypted = reader.isEncrypted(server) && !shared.areInMemory();
 		return (region) -> {
@@ -98,12 +105,11 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 
 	private NodeConnections create(NodeDirectory nodes, EventLoops shared, RpcConnectionFactory factory,
 			@Nullable AttachedWorkers attached, SelectionRules rules) {
-		DroppedOneWayCalls dropped = new DroppedOneWayCalls(Side.CLIENT, CallObservers.monitor(this.beans));
+		DroppedOneWayCalls dropped = new DroppedOneWayCalls(Side.CLIENT, this.monitor.get());
 		RoutingConnector connector = new RoutingConnector(factory, this.runtime.tokens().get().ofConnections(),
 				this.properties.ssl().verifyHostNames(), nodes.directors(), attached, dropped);
 		return new NodeConnections(nodes, connector, () -> shared, this.runtime::countConnections,
-				this.beans.getBeanProvider(NodeMonitor.Source.class).getIfAvailable(() -> (label) -> NodeMonitor.NONE),
-				rules);
+				this.nodeMonitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), rules);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -33,10 +34,14 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param directors the directors that all calls go to, or none
  * @param settings the settings of the contracts
  * @param environment the environment of the application
- * @param beans provides the membership, the registry and the contracts that are called
+ * @param membership the membership, missing outside of a cluster
+ * @param registry the service registry, missing without Spring Cloud
+ * @param imports the contracts that have a client bean
+ * @param beans contains the application's own services and HTTP clients
  */
 record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, ClientSettings settings,
-		Environment environment, ConfigurableListableBeanFactory beans) {
+		Environment environment, ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeDiscovery> registry,
+		ObjectProvider<ImportedContract> imports, ConfigurableListableBeanFactory beans) {
 
 	/** Return whether the nodes are the members of this node's cluster. */
 	boolean isGossip() {
@@ -60,11 +65,10 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 			return new NodeDirectory(new DirectorNodes(this.directors), null);
 		}
 		return switch (this.properties.discovery()) {
-			case GOSSIP -> members(this.beans.getBeanProvider(ClusterMembership.class).getIfAvailable());
+			case GOSSIP -> members(this.membership.getIfAvailable());
 			case STATIC -> new NodeDirectory(null, "'rpcnet.client.discovery' is 'static'");
-			case SPRING_CLOUD -> new NodeDirectory(this.beans.getBeanProvider(NodeDiscovery.class)
-				.getIfAvailable(NodeSource::withoutDiscovery)
-				.follow(discovered()), null);
+			case SPRING_CLOUD -> new NodeDirectory(
+					this.registry.getIfAvailable(NodeSource::withoutDiscovery).follow(discovered()), null);
 		};
 	}
 
@@ -75,8 +79,7 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 	}
 
 	private List<NodeDiscovery.ServedContract> discovered() {
-		return this.beans.getBeanProvider(ImportedContract.class)
-			.stream()
+		return this.imports.stream()
 			.map(ImportedContract::read)
 			.filter((contract) -> this.settings.contract(contract.name()).addresses().isEmpty())
 			.map(this::served)

@@ -2,7 +2,6 @@ package io.rpcnet.client;
 
 import java.util.List;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -30,11 +29,18 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.balancer.NodeConnections;
+import io.rpcnet.internal.balancer.discovery.NodeDiscovery;
+import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
+import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
@@ -42,23 +48,36 @@ import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.OnSettingsCondition;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.context.CallLocals;
+import io.rpcnet.internal.credentials.TokenWithholding;
+import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.ForwardingRuntimeHints;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.injection.AdvisedClients;
 import io.rpcnet.internal.injection.FallbackBeans;
+import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.InjectedClient;
 import io.rpcnet.internal.injection.InjectionPointScanner;
 import io.rpcnet.internal.injection.TaggedClients;
 import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.observability.CallObservers;
+import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.proxy.NodeBroadcast;
 import io.rpcnet.internal.proxy.ProxyRpcClientFactory;
+import io.rpcnet.internal.security.review.SecurityRefresh;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.settings.OwnBeans;
+import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.internal.wiring.ListedErrorsReader;
+import io.rpcnet.internal.wiring.ServerNotices;
+import io.rpcnet.observability.AccessLogProperties;
 import io.rpcnet.transport.RpcServer;
+import io.rpcnet.transport.ServerProperties;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 /**
@@ -86,19 +105,36 @@ public final class RpcClientAutoConfiguration {
 	@Bean(ClientRuntime.NAME)
 	@Lazy(false)
 	ClientRuntime rpcClientRuntime(RpcClientProperties properties, NodeProperties node, CallLocals locals,
-			ConfigurableApplicationContext application) {
+			ConfigurableApplicationContext application, ObjectProvider<ImportedContract> imports,
+			ObjectProvider<PayloadCodec> codecs, ObjectProvider<ServerProperties> server,
+			ObjectProvider<EventLoops> loops, ObjectProvider<TlsContexts> tlsContexts,
+			ObjectProvider<TokenWithholding> withholding, ObjectProvider<RouteTable> routes,
+			ObjectProvider<RequestLimits> limits, ObjectProvider<RouteForwarder> forwarder,
+			ObjectProvider<SecurityRefresh> security, ObjectProvider<AuditTrail> audit) {
 		if (application.getParent() != null) {
 			new ChildNodeCheck(application.getBeanFactory()).check();
 		}
-		return new ClientRuntimeFactory(properties, application).create(node, locals);
+		CallPolicies.Server serverParts = new CallPolicies.Server(routes, limits, forwarder,
+				OwnBeans.contain(RouteTable.class, application));
+		return new ClientRuntimeFactory(properties, application, imports, codecs, server, loops, tlsContexts,
+				withholding, serverParts, security, audit)
+			.create(node, locals);
 	}
 
 	@Bean
 	@Lazy
 	NodeConnections rpcNodeConnections(RpcClientProperties properties, NodeProperties node, ClientRuntime runtime,
-			Environment environment, ConfigurableListableBeanFactory beans) {
-		return new NodeConnectionsFactory(properties, runtime, beans).forClients(new NodeSource(properties,
-				new ClientPropertiesReader(properties).directors(node), runtime.settings(), environment, beans));
+			Environment environment, ObjectProvider<ClusterMembership> membership,
+			ObjectProvider<NodeDiscovery> discovery, ObjectProvider<ImportedContract> imports,
+			ObjectProvider<EventLoops> loops, ObjectProvider<ServerNotices> notices,
+			ObjectProvider<AccessLogProperties> accessLog, ObjectProvider<CallMonitor> monitors,
+			ObjectProvider<NodeMonitor.Source> nodeMonitors, ConfigurableListableBeanFactory beans) {
+		NodeSource source = new NodeSource(properties, new ClientPropertiesReader(properties).directors(node),
+				runtime.settings(), environment, membership, discovery, imports, beans);
+		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, loops,
+				() -> CallObservers.monitor(accessLog, environment, monitors), nodeMonitors);
+		return factory.forClients(source.open(), source.isGossip(), OwnBeans.provider(AttachedWorkers.class, beans),
+				notices, OwnBeans.provider(Reachability.class, beans));
 	}
 
 	@Bean
@@ -107,15 +143,17 @@ public final class RpcClientAutoConfiguration {
 	RpcClientFactory rpcClientFactory(NodeConnections connections, ClientRuntime runtime,
 			ObjectProvider<PayloadCodec> codecs, ObjectProvider<RpcClientInterceptor> interceptors,
 			ConfigurableApplicationContext application, ObjectProvider<Regions> regions,
-			ObjectProvider<RouteTable> routes, ObjectProvider<StartupWarnings> warnings) {
+			ObjectProvider<RouteTable> routes, ObjectProvider<StartupWarnings> warnings, Environment environment,
+			ObjectProvider<AccessLogProperties> accessLog, ObjectProvider<CallMonitor> monitors,
+			ObjectProvider<CallTracer> tracers) {
 		ConfigurableListableBeanFactory beans = application.getBeanFactory();
 		List<PayloadCodec> formats = PayloadCodecs.with(codecs.orderedStream().toList(),
 				ApplicationJacksonFactory.create(beans));
 		DeferredBeans fallbacks = DeferredBeans.of(application);
 		ProxyRpcClientFactory factory = new ProxyRpcClientFactory(connections, formats,
-				ListedErrorsReader.read(application.getEnvironment(), beans.getBeanClassLoader()),
-				runtime.policies().client(), interceptors.orderedStream().toList(), CallObservers.monitor(beans),
-				CallObservers.tracer(beans), runtime.tokens().get(), regions.getIfAvailable(),
+				ListedErrorsReader.read(environment, beans.getBeanClassLoader()), runtime.policies().client(),
+				interceptors.orderedStream().toList(), CallObservers.monitor(accessLog, environment, monitors),
+				CallObservers.tracer(tracers), runtime.tokens().get(), regions.getIfAvailable(),
 				(contract) -> FallbackBeans.find(contract, beans, fallbacks), StartupWarnings.of(warnings));
 		beans.addBeanPostProcessor(new AdvisedClients(StartupWarnings.of(warnings)));
 		Readiness readiness = new Readiness(factory,
@@ -134,10 +172,12 @@ public final class RpcClientAutoConfiguration {
 	@ConditionalOnForwarding
 	@OncePer(RpcServer.class)
 	@ImportRuntimeHints(ForwardingRuntimeHints.class)
-	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientRuntime runtime, BeanFactory beans,
-			ObjectProvider<Regions> regions) {
+	ForwardingClient rpcForwardingClient(NodeConnections connections, ClientRuntime runtime,
+			ObjectProvider<Regions> regions, Environment environment, ObjectProvider<AccessLogProperties> accessLog,
+			ObjectProvider<CallMonitor> monitors, ObjectProvider<CallTracer> tracers) {
 		return new ForwardingClient(connections, runtime.policies().client(), runtime.tokens().get().withholding(),
-				CallObservers.monitor(beans), CallObservers.tracer(beans), regions.getIfAvailable());
+				CallObservers.monitor(accessLog, environment, monitors), CallObservers.tracer(tracers),
+				regions.getIfAvailable());
 	}
 
 	@Bean

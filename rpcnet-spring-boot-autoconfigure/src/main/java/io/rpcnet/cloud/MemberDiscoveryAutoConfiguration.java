@@ -52,15 +52,17 @@ import io.rpcnet.internal.condition.OncePer;
 public final class MemberDiscoveryAutoConfiguration {
 
 	@Bean
-	MemberDiscoveryClient rpcDiscoveryClient(ClusterMembership membership, BeanFactory beans) {
+	MemberDiscoveryClient rpcDiscoveryClient(ClusterMembership membership, ObjectProvider<DiscoveryClient> registries,
+			BeanFactory beans) {
 		Class<?> eureka = MemberDiscoveryClient.EUREKA_CLIENT;
-		return new MemberDiscoveryClient(membership.nodes(), beans.getBeanProvider(DiscoveryClient.class),
+		return new MemberDiscoveryClient(membership.nodes(), registries,
 				(eureka != null) ? beans.getBeanProvider(eureka) : null);
 	}
 
 	@Bean
-	MemberReactiveDiscoveryClient rpcReactiveDiscoveryClient(MemberDiscoveryClient members, BeanFactory beans) {
-		return new MemberReactiveDiscoveryClient(members, beans.getBeanProvider(ReactiveDiscoveryClient.class));
+	MemberReactiveDiscoveryClient rpcReactiveDiscoveryClient(MemberDiscoveryClient members,
+			ObjectProvider<ReactiveDiscoveryClient> registries) {
+		return new MemberReactiveDiscoveryClient(members, registries);
 	}
 
 	// The registration of another registry takes precedence

@@ -1,5 +1,6 @@
 package io.rpcnet.cloud;
 
+import java.time.Instant;
 import java.util.List;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -11,16 +12,19 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.SmartApplicationListener;
 
+import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.security.review.SecurityRefresh;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.internal.wiring.CallPoliciesFactory;
 import io.rpcnet.internal.wiring.ClientRuntime;
 
 /**
@@ -86,8 +90,11 @@ public final class PolicyRefreshAutoConfiguration {
 	static class WithoutClients {
 
 		@Bean
-		CallPolicies rpcServerPolicies(ConfigurableApplicationContext application) {
-			return CallPoliciesFactory.create(application, null);
+		CallPolicies rpcServerPolicies(ApplicationContext application, ObjectProvider<RouteTable> routes,
+				ObjectProvider<RequestLimits> limits, ObjectProvider<RouteForwarder> forwarder,
+				ObjectProvider<SecurityRefresh> security, ObjectProvider<AuditTrail> audit) {
+			return new CallPolicies(application.getEnvironment(), Instant.ofEpochMilli(application.getStartupDate()),
+					null, new CallPolicies.Server(routes, limits, forwarder, true), security, audit);
 		}
 
 		@Bean

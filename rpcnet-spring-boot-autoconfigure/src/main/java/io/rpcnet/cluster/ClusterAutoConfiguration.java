@@ -1,24 +1,31 @@
 package io.rpcnet.cluster;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.context.ApplicationEventPublisher;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.internal.cluster.EarlierMembers;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.condition.OnClusterCondition;
 import io.rpcnet.internal.condition.OncePer;
+import io.rpcnet.internal.dev.DevNodes;
 import io.rpcnet.internal.gossip.GossipRuntimeHints;
+import io.rpcnet.internal.injection.OwnListener;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.readiness.Majority;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.transport.RpcServer;
 
 /**
  * Auto-configuration of cluster membership.
@@ -35,8 +42,13 @@ public final class ClusterAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean(ClusterMembership.class)
 	ScaleCubeMembership clusterMembership(ClusterProperties cluster, NodeProperties node,
-			ObjectProvider<NodeMetadataContributor> contributors, ConfigurableApplicationContext application) {
-		return new MembershipFactory(cluster, application).create(node, contributors);
+			ObjectProvider<NodeMetadataContributor> contributors, ConfigurableEnvironment environment,
+			ObjectProvider<TlsContexts> tlsContexts, ObjectProvider<EarlierMembers> earlier,
+			ObjectProvider<DevNodes> devNodes, ObjectProvider<RpcServer> server, ObjectProvider<LoggingSystem> logging,
+			ApplicationEventPublisher events, ConfigurableListableBeanFactory beans) {
+		return new MembershipFactory(cluster, environment, tlsContexts, earlier, devNodes, server,
+				new OwnListener(beans))
+			.create(node, contributors, logging, events);
 	}
 
 	// The web server is already running when membership starts

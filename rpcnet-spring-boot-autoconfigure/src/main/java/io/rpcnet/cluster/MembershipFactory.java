@@ -7,7 +7,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 import io.rpcnet.internal.cluster.EarlierMembers;
@@ -30,48 +30,52 @@ import io.rpcnet.transport.RpcServer;
  * other members.
  *
  * @param cluster the properties under {@code rpcnet.cluster}
- * @param application provides TLS, the RPC listener and the other sources of members
+ * @param environment the environment of the application
+ * @param tlsContexts provides TLS
+ * @param earlier the members of a snapshot, missing unless one is configured
+ * @param devNodes the other nodes on this machine, missing outside of development mode
+ * @param server the RPC listener, missing in a node that only makes calls
+ * @param listener shows the state of the RPC listener without creating it
  */
-record MembershipFactory(ClusterProperties cluster, ConfigurableApplicationContext application) {
+record MembershipFactory(ClusterProperties cluster, ConfigurableEnvironment environment,
+		ObjectProvider<TlsContexts> tlsContexts, ObjectProvider<EarlierMembers> earlier,
+		ObjectProvider<DevNodes> devNodes, ObjectProvider<RpcServer> server, OwnListener listener) {
 
 	private static final String ENGINE_LOGGER = "io.scalecube";
 
-	ScaleCubeMembership create(NodeProperties node, ObjectProvider<NodeMetadataContributor> contributors) {
-		this.application.getBeanProvider(LoggingSystem.class).ifAvailable(MembershipFactory::quietEngine);
-		ConfigurableEnvironment environment = this.application.getEnvironment();
-		boolean alone = TestRun.isUnawareOf("rpcnet.cluster.seeds", environment);
-		MembershipSettings settings = settings(DevelopmentMode.isEnabled(environment));
-		return new ScaleCubeMembership(alone ? settings.alone() : settings, NodeDescriber.describe(node, environment),
-				() -> contributors.orderedStream().toList(),
-				(port) -> LocalPorts.publish(environment, "local.rpcnet.cluster.port", port),
-				this.application::publishEvent);
+	ScaleCubeMembership create(NodeProperties node, ObjectProvider<NodeMetadataContributor> contributors,
+			ObjectProvider<LoggingSystem> logging, ApplicationEventPublisher events) {
+		logging.ifAvailable(MembershipFactory::quietEngine);
+		boolean alone = TestRun.isUnawareOf("rpcnet.cluster.seeds", this.environment);
+		MembershipSettings settings = settings(DevelopmentMode.isEnabled(this.environment));
+		return new ScaleCubeMembership(alone ? settings.alone() : settings,
+				NodeDescriber.describe(node, this.environment), () -> contributors.orderedStream().toList(),
+				(port) -> LocalPorts.publish(this.environment, "local.rpcnet.cluster.port", port),
+				events::publishEvent);
 	}
 
 	private MembershipSettings settings(boolean development) {
 		// With ahead-of-time processing, the bean exists if the build had the property
-		DevNodes neighbours = development ? this.application.getBeanProvider(DevNodes.class).getIfAvailable() : null;
+		DevNodes neighbours = development ? this.devNodes.getIfAvailable() : null;
 		ClusterProperties.Ssl ssl = this.cluster.ssl();
 		TlsContext tls = ssl.enabled()
-				? this.application.getBean(TlsContexts.class)
+				? this.tlsContexts.getObject()
 					.getForMember("The gossip listener", "rpcnet.cluster.ssl", ssl.bundle(), ssl.peerIdentities())
 				: null;
-		return MembershipSettingsReader.read(this.cluster, this.application.getEnvironment(), tls,
-				development || isPureCaller(),
-				this.application.getBeanProvider(EarlierMembers.class).getIfAvailable(() -> List::of),
+		return MembershipSettingsReader.read(this.cluster, this.environment, tls, development || isPureCaller(),
+				this.earlier.getIfAvailable(() -> List::of),
 				(neighbours != null) ? neighbours.inNamespace(this.cluster.namespace(), this::rpcAddress) : null);
 	}
 
 	// A call during startup makes this node join before its listener exists
 	private @Nullable String rpcAddress() {
-		RpcServer server = new OwnListener(this.application.getBeanFactory()).isYetToStart() ? null
-				: this.application.getBeanProvider(RpcServer.class).getIfAvailable();
+		RpcServer server = this.listener.isYetToStart() ? null : this.server.getIfAvailable();
 		return (server != null) ? server.advertisedAddress() : null;
 	}
 
 	// Other members learn the port of a caller when it joins
 	private boolean isPureCaller() {
-		return !this.cluster.seeds().isEmpty() && this.cluster.advertisedPort() == null
-				&& this.application.getBeanNamesForType(RpcServer.class, true, false).length == 0;
+		return !this.cluster.seeds().isEmpty() && this.cluster.advertisedPort() == null && !this.listener.exists();
 	}
 
 	// RpcNet logs joining and leaving nodes itself. At WARN, the engine logs each new

@@ -205,10 +205,10 @@ public final class RpcHttpAutoConfiguration {
 		ServletGatewayMapping rpcHttpHandlerMapping(HttpSettings settings, OfferedContracts contracts,
 				ServerRuntime runtime, RequestHeadReader heads, ServletGatewayAdapter adapter,
 				@Qualifier("routerFunctionMapping") ObjectProvider<AbstractHandlerMapping> configured,
-				BeanFactory beans) {
+				ObjectProvider<RequestMappingInfoHandlerMapping> controllers,
+				ObjectProvider<RouterFunctionMapping> routers) {
 			return new ServletGatewayMapping(settings, contracts, runtime.routes(), heads, adapter,
-					configured.getIfAvailable(), beans.getBeanProvider(RequestMappingInfoHandlerMapping.class),
-					beans.getBeanProvider(RouterFunctionMapping.class));
+					configured.getIfAvailable(), controllers, routers);
 		}
 
 		@Bean
@@ -236,14 +236,12 @@ public final class RpcHttpAutoConfiguration {
 
 		@Bean(WEBFLUX_ROUTES)
 		ReactiveGatewayMapping rpcHttpReactiveRoutes(HttpSettings settings, OfferedContracts contracts,
-				HttpGateway gateway, RequestHeadReader heads, ApplicationContext application) {
+				HttpGateway gateway, RequestHeadReader heads, ApplicationContext application,
+				ObjectProvider<org.springframework.web.reactive.result.method.RequestMappingInfoHandlerMapping> controllers,
+				ObjectProvider<org.springframework.web.reactive.function.server.support.RouterFunctionMapping> routers,
+				ObjectProvider<WebFluxConfigurer> configurers) {
 			return new ReactiveGatewayMapping(settings, contracts, gateway, heads,
-					(exchange) -> exchange.getApplicationContext() == application,
-					application.getBeanProvider(
-							org.springframework.web.reactive.result.method.RequestMappingInfoHandlerMapping.class),
-					application.getBeanProvider(
-							org.springframework.web.reactive.function.server.support.RouterFunctionMapping.class),
-					application.getBeanProvider(WebFluxConfigurer.class));
+					(exchange) -> exchange.getApplicationContext() == application, controllers, routers, configurers);
 		}
 
 	}

@@ -8,7 +8,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ClassUtils;
 import reactor.core.publisher.Mono;
@@ -17,17 +16,14 @@ import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeDescription;
 import io.rpcnet.cluster.NodeProperties;
-import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
-import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.observability.AuditTrail;
-import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.GossipReports;
 import io.rpcnet.internal.operations.NodeControl;
 import io.rpcnet.internal.operations.NodeManagement;
@@ -43,14 +39,10 @@ import io.rpcnet.internal.policy.CallPolicies;
 import io.rpcnet.internal.security.CertificateCallers;
 import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenGate;
-import io.rpcnet.internal.server.ServerRuntime;
-import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.settings.WrittenProperties;
-import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wiring.ClientRuntime;
-import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.lifecycle.RpcDrain;
 import io.rpcnet.security.SecurityProperties;
 import io.rpcnet.tls.RpcCertificates;
@@ -60,17 +52,37 @@ import io.rpcnet.transport.RpcServer;
  * Assembles the {@link NodeManagement}. Its parts are created on first use, because the
  * beans that they need depend on the listener or are lazy.
  *
- * @param application contains the components of the node, most of which are optional
+ * @param application contains the parts that a child context may replace
  * @param membership the membership, or null outside of a cluster
+ * @param node the properties under {@code rpcnet.node}
+ * @param cluster the properties under {@code rpcnet.cluster}
+ * @param reachability records the connections to members, missing outside of a cluster
+ * @param routes the routes, missing without a listener
+ * @param readiness the readiness of the application
+ * @param traffic describes calls and connections
+ * @param certificates describes the certificates
+ * @param clients the runtime of clients, missing if the application has excluded them
+ * @param serverPolicies the policies if the application has excluded clients
+ * @param snapshots saves the members, missing unless a snapshot is configured
+ * @param attached the attached workers, missing unless this node is a director
+ * @param gates identifies callers, missing without a listener
+ * @param issuer the issuer of tokens in development mode
+ * @param audit records what operators do
  */
-record NodeManagementFactory(ConfigurableApplicationContext application, @Nullable ClusterMembership membership) {
+record NodeManagementFactory(ConfigurableApplicationContext application, @Nullable ClusterMembership membership,
+		ObjectProvider<NodeProperties> node, ObjectProvider<ClusterProperties> cluster,
+		ObjectProvider<Reachability> reachability, ObjectProvider<RouteTable> routes,
+		ObjectProvider<ApplicationReadiness> readiness, TrafficReport traffic, CertificateReport certificates,
+		ObjectProvider<ClientRuntime> clients, ObjectProvider<CallPolicies> serverPolicies,
+		ObjectProvider<SnapshotKeeper> snapshots, ObjectProvider<AttachedWorkers> attached,
+		ObjectProvider<TokenGate> gates, ObjectProvider<LocalIssuer> issuer, ObjectProvider<AuditTrail> audit) {
 
-	NodeManagement create(ObjectProvider<ClientRuntime> clients, ObjectProvider<AuditTrail> audit) {
+	NodeManagement create() {
 		FailedWorkers failed = watchWorkers();
-		Lazy<NodeReport> report = new Lazy<>(() -> report(failed, clients, audit));
-		Lazy<RemoteNodeClient> others = new Lazy<>(() -> others(clients));
-		GossipReports gossip = new GossipReports(report, NodeManagement.JSON, this::certificateCallers, audit);
-		return new NodeManagement(report, () -> control(report.get()), others, clients, gossip, ownMembership());
+		Lazy<NodeReport> report = new Lazy<>(() -> report(failed));
+		GossipReports gossip = new GossipReports(report, NodeManagement.JSON, this::certificateCallers, this.audit);
+		return new NodeManagement(report, () -> control(report.get()), new Lazy<>(this::others), this.clients, gossip,
+				ownMembership());
 	}
 
 	private FailedWorkers watchWorkers() {
@@ -84,47 +96,34 @@ record NodeManagementFactory(ConfigurableApplicationContext application, @Nullab
 
 	private @Nullable ScaleCubeMembership ownMembership() {
 		return (this.membership instanceof ScaleCubeMembership gossip
-				&& OwnBeans.contain(ScaleCubeMembership.class, beans())) ? gossip : null;
+				&& OwnBeans.contain(ScaleCubeMembership.class, this.application)) ? gossip : null;
 	}
 
-	private NodeReport report(FailedWorkers failed, ObjectProvider<ClientRuntime> clients,
-			ObjectProvider<AuditTrail> audit) {
-		ClusterReport cluster = new ClusterReport(this.membership,
-				beans().getBeanProvider(Reachability.class).getIfAvailable(Reachability::new), failed,
-				beans().getBean(ClusterProperties.class).namespace());
-		CertificateReport certificates = CertificateReport.of(beans().getBeanProvider(TlsContexts.class),
-				beans().getBeanProvider(RpcCertificates.class));
+	private NodeReport report(FailedWorkers failed) {
+		ClusterReport cluster = new ClusterReport(this.membership, this.reachability.getIfAvailable(Reachability::new),
+				failed, this.cluster.getObject().namespace());
 		Instant started = Instant.ofEpochMilli(this.application.getStartupDate());
-		return new NodeReport(this.application.getEnvironment(), started, beans().getBean(NodeProperties.class),
-				find(NodeDescription.class), find(RpcServer.class), find(RouteTable.class), find(RpcDrain.class),
-				find(ApplicationReadiness.class), cluster, traffic(), certificates, () -> policies(clients), audit);
+		return new NodeReport(this.application.getEnvironment(), started, this.node.getObject(),
+				nearest(NodeDescription.class), nearest(RpcServer.class), this.routes.getIfAvailable(),
+				nearest(RpcDrain.class), this.readiness.getIfAvailable(), cluster, this.traffic, this.certificates,
+				this::policies, this.audit);
 	}
 
-	// Reading a view must not create the connections: the first client does
-	private TrafficReport traffic() {
-		ConfigurableListableBeanFactory beans = beans();
-		return new TrafficReport(new CreatedBeans<>(ClientConnections.class, beans),
-				new CreatedBeans<>(ClientRuntime.class, beans), beans.getBeanProvider(ServerRuntime.class),
-				beans.getBeanProvider(RequestLimits.class), beans.getBeanProvider(CountedCalls.class),
-				beans.getBeanProvider(RecentCalls.class));
-	}
-
-	// The policies are a separate bean only if the application has excluded clients
-	private Optional<CallPolicies> policies(ObjectProvider<ClientRuntime> clients) {
-		ClientRuntime runtime = clients.getIfAvailable();
-		return Optional.ofNullable((runtime != null) ? runtime.policies() : find(CallPolicies.class));
+	private Optional<CallPolicies> policies() {
+		ClientRuntime runtime = this.clients.getIfAvailable();
+		return Optional.ofNullable((runtime != null) ? runtime.policies() : this.serverPolicies.getIfAvailable());
 	}
 
 	private NodeControl control(NodeReport report) {
-		return new NodeControl(report.drain(), find(RpcCertificates.class), find(SnapshotKeeper.class),
-				report.description(), report.audit().getIfAvailable());
+		return new NodeControl(report.drain(), nearest(RpcCertificates.class), this.snapshots.getIfAvailable(),
+				report.description(), this.audit.getIfAvailable());
 	}
 
-	private RemoteNodeClient others(ObjectProvider<ClientRuntime> clients) {
+	private RemoteNodeClient others() {
 		boolean gossip = new NodeDirectory(this.membership, null).isGossip();
-		Supplier<RpcConnectionFactory> sockets = () -> clients.getObject().sockets().get();
+		Supplier<RpcConnectionFactory> sockets = () -> this.clients.getObject().sockets().get();
 		return new RemoteNodeClient((target) -> sockets.get().connect(target.address(), gossip ? target.id() : null),
-				(id) -> Mono.defer(() -> beans().getBean(AttachedWorkers.class).borrow(id)));
+				(id) -> Mono.defer(() -> this.attached.getObject().borrow(id)));
 	}
 
 	private @Nullable CertificateCallers certificateCallers() {
@@ -133,21 +132,19 @@ record NodeManagementFactory(ConfigurableApplicationContext application, @Nullab
 			return null;
 		}
 		// Only servers have a gate, which has the identities of the last valid refresh
-		TokenGate gate = beans().getBeanProvider(TokenGate.class).getIfUnique();
+		TokenGate gate = this.gates.getIfUnique();
 		if (gate != null) {
 			return gate.certificates();
 		}
 		SecurityProperties current = WrittenProperties.bind(SecurityKeys.PREFIX, SecurityProperties.class,
 				this.application.getEnvironment());
-		return CertificateCallers.of(current, find(LocalIssuer.class));
+		return CertificateCallers.of(current, this.issuer.getIfAvailable());
 	}
 
-	private <T> @Nullable T find(Class<T> type) {
-		return beans().getBeanProvider(type).getIfAvailable();
-	}
-
-	private ConfigurableListableBeanFactory beans() {
-		return this.application.getBeanFactory();
+	// A child context may have such a bean under another name than its parent. A lookup
+	// prefers that bean, while injection fails with two candidates
+	private <T> @Nullable T nearest(Class<T> type) {
+		return this.application.getBeanProvider(type).getIfAvailable();
 	}
 
 }

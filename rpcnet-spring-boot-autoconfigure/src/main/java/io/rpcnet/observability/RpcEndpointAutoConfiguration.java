@@ -25,29 +25,45 @@ import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.balancer.ClientConnections;
 import io.rpcnet.internal.cli.page.ClusterPage;
+import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.diagnosis.RecentCalls;
+import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.jwt.ApplicationBeans;
+import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.observability.AuditTrail;
+import io.rpcnet.internal.observability.CountedCalls;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
 import io.rpcnet.internal.operations.Requester;
+import io.rpcnet.internal.operations.SnapshotKeeper;
 import io.rpcnet.internal.operations.endpoint.CrossOriginGuard;
 import io.rpcnet.internal.operations.endpoint.CurrentRequest;
 import io.rpcnet.internal.operations.endpoint.RpcEndpoint;
 import io.rpcnet.internal.operations.endpoint.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.endpoint.RpcWebEndpoint;
+import io.rpcnet.internal.operations.lifecycle.ApplicationReadiness;
+import io.rpcnet.internal.operations.view.CertificateReport;
+import io.rpcnet.internal.operations.view.TrafficReport;
 import io.rpcnet.internal.page.OpenEndpointCheck;
 import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
 import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.page.WebUiResponses;
+import io.rpcnet.internal.policy.CallPolicies;
+import io.rpcnet.internal.security.TokenGate;
 import io.rpcnet.internal.server.ServerRuntime;
+import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.DevelopmentMode;
+import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wiring.ClientRuntime;
+import io.rpcnet.internal.wiring.CreatedBeans;
+import io.rpcnet.tls.RpcCertificates;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -75,9 +91,23 @@ public final class RpcEndpointAutoConfiguration {
 	@Bean
 	@OncePer({ RpcServer.class, ClusterMembership.class })
 	NodeManagement rpcNodeManagement(ConfigurableApplicationContext application,
-			ObjectProvider<ClusterMembership> membership, ObjectProvider<ClientRuntime> clients,
-			ObjectProvider<AuditTrail> audit) {
-		return new NodeManagementFactory(application, membership.getIfAvailable()).create(clients, audit);
+			ObjectProvider<ClusterMembership> membership, ObjectProvider<NodeProperties> node,
+			ObjectProvider<ClusterProperties> cluster, ObjectProvider<Reachability> reachability,
+			ObjectProvider<RouteTable> routes, ObjectProvider<ApplicationReadiness> readiness,
+			ObjectProvider<ServerRuntime> server, ObjectProvider<RequestLimits> limits,
+			ObjectProvider<CountedCalls> counted, ObjectProvider<RecentCalls> recentCalls,
+			ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates,
+			ObjectProvider<ClientRuntime> clients, ObjectProvider<CallPolicies> serverPolicies,
+			ObjectProvider<SnapshotKeeper> snapshots, ObjectProvider<AttachedWorkers> attached,
+			ObjectProvider<TokenGate> gates, ObjectProvider<LocalIssuer> issuer, ObjectProvider<AuditTrail> audit) {
+		ConfigurableListableBeanFactory beans = application.getBeanFactory();
+		// Reading a view must not create the connections: the first client does
+		TrafficReport traffic = new TrafficReport(new CreatedBeans<>(ClientConnections.class, beans),
+				new CreatedBeans<>(ClientRuntime.class, beans), server, limits, counted, recentCalls);
+		return new NodeManagementFactory(application, membership.getIfAvailable(), node, cluster, reachability, routes,
+				readiness, traffic, CertificateReport.of(tls, certificates), clients, serverPolicies, snapshots,
+				attached, gates, issuer, audit)
+			.create();
 	}
 
 	/**

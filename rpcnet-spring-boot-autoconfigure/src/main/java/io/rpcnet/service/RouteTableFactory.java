@@ -2,6 +2,7 @@ package io.rpcnet.service;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -19,6 +20,7 @@ import org.springframework.util.unit.DataSize;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.codec.PayloadCodec;
+import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
@@ -29,7 +31,6 @@ import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.NonServiceBeans;
 import io.rpcnet.internal.export.ServiceBean;
 import io.rpcnet.internal.export.ServiceBeans;
-import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeService;
 import io.rpcnet.internal.readiness.ClusterReadiness;
@@ -47,11 +48,19 @@ import io.rpcnet.transport.ServerProperties;
 
 /**
  * Creates the routes of the application's services and of the built-in ones. Built-in
- * services look up their beans on first use, because these depend on the routes.
+ * services obtain their beans on first use, because these depend on the routes.
  *
- * @param application contains the services
+ * @param application contains the services, and the beans that configure them
+ * @param tlsContexts provides TLS
+ * @param monitor returns the monitor of incoming calls
+ * @param rules the access rules, missing if the application has excluded them
+ * @param readiness the state that {@code rpcnet.Health} reports
+ * @param management the views and actions of {@code rpcnet.Node}
+ * @param forwarder the contracts that a director adds to {@code rpcnet.Catalog}
  */
-record RouteTableFactory(ConfigurableApplicationContext application) {
+record RouteTableFactory(ConfigurableApplicationContext application, ObjectProvider<TlsContexts> tlsContexts,
+		Supplier<CallMonitor> monitor, ObjectProvider<AccessRules> rules, ObjectProvider<ClusterReadiness> readiness,
+		ObjectProvider<NodeManagement> management, ObjectProvider<RouteForwarder> forwarder) {
 
 	/**
 	 * Create the routes, and report the features of services that would not work.
@@ -62,21 +71,21 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 		ConfigurableListableBeanFactory beans = this.application.getBeanFactory();
 		// The switch also turns off the background initialization of Spring Boot
 		if (server.ssl().enabled() && !Boolean.getBoolean("spring.backgroundpreinitializer.ignore")) {
-			beans.getBeanProvider(TlsContexts.class).ifAvailable(TlsContexts::openAhead);
+			this.tlsContexts.ifAvailable(TlsContexts::openAhead);
 		}
 		List<ServiceBean> services = ServiceBeans.in(beans);
 		NonServiceBeans.check(beans, services);
 		RouteTable routes = new RouteTable(services,
 				PayloadCodecs.with(codecs.orderedStream().toList(), ApplicationJacksonFactory.create(beans)),
 				ListedErrorsReader.read(this.application.getEnvironment(), beans.getBeanClassLoader()), handlers,
-				CallObservers.monitor(beans));
+				this.monitor.get());
 		checkControllerFeatures(services, routes, server, beans);
 		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
 			CommittedErrors.check(routes, beans.getBeanProvider(TransactionAttributeSource.class));
 		}
 		checkCacheKeys(routes, beans);
 		addBuiltInServices(routes, beans);
-		beans.getBeanProvider(AccessRules.class).ifAvailable(routes::protect);
+		this.rules.ifAvailable(routes::protect);
 		new ArgumentChecksFactory(beans).install(routes, properties);
 		configureHandlers(routes, properties, HandlerSchedulers.isVirtual(handlers));
 		return routes;
@@ -115,13 +124,14 @@ record RouteTableFactory(ConfigurableApplicationContext application) {
 	private void addBuiltInServices(RouteTable routes, BeanFactory beans) {
 		routes.addBuiltIn(new HealthService(this.application.getEnvironment().getProperty("spring.application.version"),
 				() -> Duration.ofMillis(System.currentTimeMillis() - this.application.getStartupDate()),
-				() -> beans.getBean(ClusterReadiness.class)));
-		NodeService node = new NodeService(() -> beans.getBean(NodeManagement.class));
+				this.readiness::getObject));
+		NodeService node = new NodeService(this.management::getObject);
 		routes.addBuiltIn(node, NodeService.RULES);
-		routes.addBuiltIn(new CatalogService(routes::allContracts,
-				(mapper, contract) -> new ContractSchemas(mapper, beans).describe(contract,
-						routes.serviceType(contract)),
-				beans.getBeanProvider(RouteForwarder.class)::stream, node::askForContract));
+		routes.addBuiltIn(
+				new CatalogService(
+						routes::allContracts, (mapper, contract) -> new ContractSchemas(mapper, beans)
+							.describe(contract, routes.serviceType(contract)),
+						this.forwarder::stream, node::askForContract));
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.rpcnet.service;
 
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -19,9 +20,13 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.SerializationProperties;
+import io.rpcnet.internal.call.CallMonitor;
+import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
@@ -29,7 +34,12 @@ import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
 import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.migration.ControllerReview;
+import io.rpcnet.internal.observability.CallObservers;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
+import io.rpcnet.internal.readiness.ClusterReadiness;
+import io.rpcnet.internal.security.AccessRules;
+import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.server.CallLocalReceiver;
 import io.rpcnet.internal.server.FailureMapper;
@@ -42,6 +52,8 @@ import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcThreads;
+import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.observability.AccessLogProperties;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -74,8 +86,13 @@ public final class RpcServiceAutoConfiguration {
 	@Bean
 	RouteTable rpcRouteTable(ConfigurableApplicationContext application, ServerProperties server,
 			HandlerProperties properties, ObjectProvider<PayloadCodec> codecs,
-			@Qualifier("rpcHandlerScheduler") Scheduler handlers) {
-		return new RouteTableFactory(application).create(server, properties, codecs, handlers);
+			@Qualifier("rpcHandlerScheduler") Scheduler handlers, ObjectProvider<TlsContexts> tlsContexts,
+			ObjectProvider<AccessLogProperties> accessLog, ObjectProvider<CallMonitor> monitors,
+			ObjectProvider<AccessRules> rules, ObjectProvider<ClusterReadiness> clusterReadiness,
+			ObjectProvider<NodeManagement> management, ObjectProvider<RouteForwarder> forwarder) {
+		Supplier<CallMonitor> monitor = () -> CallObservers.monitor(accessLog, application.getEnvironment(), monitors);
+		return new RouteTableFactory(application, tlsContexts, monitor, rules, clusterReadiness, management, forwarder)
+			.create(server, properties, codecs, handlers);
 	}
 
 	@Bean
@@ -95,11 +112,14 @@ public final class RpcServiceAutoConfiguration {
 	ServerRuntime rpcServerRuntime(RouteTable routes, HandlerProperties handlers,
 			ObjectProvider<RpcServerInterceptor> interceptors, ObjectProvider<RpcExceptionMapper> mappers,
 			ObjectProvider<RejectedCallListener> rejections, NodeProperties node, CallLocals locals,
+			ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates, ObjectProvider<CallTracer> tracers,
+			ObjectProvider<RouteForwarder> forwarder, ObjectProvider<ClusterMembership> membership,
 			ConfigurableApplicationContext application) {
 		List<RpcServerInterceptor> chain = CallLocalReceiver.before(interceptors.orderedStream(), locals);
 		FailureMapper failures = new FailureMapper(mappers.orderedStream().toList(), application);
-		return new ServerRuntimeFactory(routes, application.getEnvironment(), application.getBeanFactory())
-			.create(handlers, node, chain, failures, rejections);
+		return new ServerRuntimeFactory(routes, application.getEnvironment(), rules, gates, membership,
+				application.getBeanFactory())
+			.create(handlers, node, chain, failures, tracers, rejections, forwarder);
 	}
 
 	@Bean

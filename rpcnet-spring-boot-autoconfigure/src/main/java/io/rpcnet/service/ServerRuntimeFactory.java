@@ -15,6 +15,7 @@ import org.springframework.security.core.context.SecurityContextHolderStrategy;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
+import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.Side;
@@ -42,20 +43,25 @@ import io.rpcnet.internal.settings.OptionalBeans;
  *
  * @param routes the routes, whose creation has read the access rules
  * @param environment contains the security properties
- * @param beans provides the optional parts
+ * @param rules the access rules, missing if the application has excluded them
+ * @param gates identifies callers, missing without Spring Security
+ * @param membership provides the label of a member
+ * @param beans contains the beans of Spring Security and JPA, whose classes are optional
  */
-record ServerRuntimeFactory(RouteTable routes, Environment environment, ConfigurableListableBeanFactory beans) {
+record ServerRuntimeFactory(RouteTable routes, Environment environment, ObjectProvider<AccessRules> rules,
+		ObjectProvider<CallGate> gates, ObjectProvider<ClusterMembership> membership,
+		ConfigurableListableBeanFactory beans) {
 
 	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
 
 	private static final String IN_VIEW = "org.springframework.orm.jpa.support.OpenEntityManagerInView";
 
 	ServerRuntime create(HandlerProperties handlers, NodeProperties node, List<RpcServerInterceptor> interceptors,
-			FailureMapper failures, ObjectProvider<RejectedCallListener> rejections) {
-		return new ServerRuntime(this.routes, interceptors, failures, CallObservers.tracer(this.beans), gate(),
-				securityContexts(), rejections.orderedStream().toList(),
-				this.beans.getBeanProvider(RouteForwarder.class).getIfAvailable(), label(node), new Callers(),
-				new DroppedOneWayCalls(Side.SERVER, this.routes.monitor()), scope(handlers));
+			FailureMapper failures, ObjectProvider<CallTracer> tracers, ObjectProvider<RejectedCallListener> rejections,
+			ObjectProvider<RouteForwarder> forwarder) {
+		return new ServerRuntime(this.routes, interceptors, failures, CallObservers.tracer(tracers), gate(),
+				securityContexts(), rejections.orderedStream().toList(), forwarder.getIfAvailable(), label(node),
+				new Callers(), new DroppedOneWayCalls(Side.SERVER, this.routes.monitor()), scope(handlers));
 	}
 
 	/**
@@ -63,11 +69,11 @@ record ServerRuntimeFactory(RouteTable routes, Environment environment, Configur
 	 * start without a gate only if it has access rules or security properties.
 	 */
 	private @Nullable CallGate gate() {
-		AccessRules access = this.beans.getBeanProvider(AccessRules.class).getIfAvailable();
+		AccessRules access = this.rules.getIfAvailable();
 		boolean set = access != null && access.areSet();
 		CallGate gate = (set || BoundProperties.areSet("rpcnet.security", this.environment)
 				|| BoundProperties.areSet("spring.security.oauth2.resourceserver.jwt", this.environment))
-						? this.beans.getBeanProvider(CallGate.class).getIfAvailable() : optionalGate();
+						? this.gates.getIfAvailable() : optionalGate();
 		if (gate == null && set) {
 			throw new FailureAnalyzedException("The application has access rules, but no way to authenticate callers.",
 					"Add the dependency org.springframework.security:spring-security-oauth2-jose.");
@@ -79,7 +85,7 @@ record ServerRuntimeFactory(RouteTable routes, Environment environment, Configur
 	// that no gate can be chosen. It still starts if no rule needs the caller's identity
 	private @Nullable CallGate optionalGate() {
 		try {
-			return this.beans.getBeanProvider(CallGate.class).getIfAvailable();
+			return this.gates.getIfAvailable();
 		}
 		catch (BeansException ex) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,
@@ -95,11 +101,11 @@ record ServerRuntimeFactory(RouteTable routes, Environment environment, Configur
 				this.beans.getBeanProvider(SecurityContextHolderStrategy.class).getIfUnique()) : null;
 	}
 
-	// Membership is looked up on first use, because it depends on the listener, and only
+	// Membership is obtained on first use, because it depends on the listener, and only
 	// once, because each HTTP request needs the label
 	private LabelSource label(NodeProperties node) {
 		Lazy<LabelSource> source = new Lazy<>(() -> {
-			ClusterMembership membership = this.beans.getBeanProvider(ClusterMembership.class).getIfAvailable();
+			ClusterMembership membership = this.membership.getIfAvailable();
 			return (membership != null) ? () -> membership.self().label() : node::label;
 		});
 		return () -> source.get().label();

@@ -5,6 +5,7 @@ import java.time.InstantSource;
 import io.netty.util.NettyRuntime;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -24,8 +25,10 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.cluster.metadata.AttachedNode;
 import io.rpcnet.internal.cluster.metadata.NodeDescriber;
@@ -34,8 +37,14 @@ import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.condition.OnAttachedCondition;
 import io.rpcnet.internal.condition.OnRpcServerCondition;
 import io.rpcnet.internal.condition.UnsetSettingsPostProcessor;
+import io.rpcnet.internal.connection.AttachedRpcServer;
+import io.rpcnet.internal.connection.Attachments;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
+import io.rpcnet.internal.connection.IntendedMemberCheck;
+import io.rpcnet.internal.connection.ListenerSettings;
+import io.rpcnet.internal.connection.RSocketRpcServer;
 import io.rpcnet.internal.connection.TransportRuntimeHints;
+import io.rpcnet.internal.connection.control.DirectorNotices;
 import io.rpcnet.internal.connection.control.DrainNotices;
 import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.diagnosis.RecentCalls;
@@ -47,6 +56,7 @@ import io.rpcnet.internal.tls.CertificateFollower;
 import io.rpcnet.internal.tls.ExpiryWatch;
 import io.rpcnet.internal.tls.RejectedPeerListener;
 import io.rpcnet.internal.tls.TlsContexts;
+import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.internal.wiring.ServerNotices;
 import io.rpcnet.tls.CertificateProperties;
 import io.rpcnet.tls.RpcCertificates;
@@ -73,9 +83,22 @@ public final class TransportAutoConfiguration {
 	@ConditionalOnMissingBean(RpcServer.class)
 	RpcServer rpcServer(EventLoops loops, ServerProperties properties, TlsContexts tlsContexts,
 			ConnectionAcceptor acceptor, ServerNotices notices, NodeProperties node,
-			ObjectProvider<NodeMetadataContributor> contributors, ConfigurableApplicationContext application) {
-		return new RpcServerFactory(properties, loops, tlsContexts, acceptor, notices, application).create(node,
-				() -> rpcAttachedNode(node, application.getEnvironment(), contributors));
+			ConfigurableEnvironment environment, ObjectProvider<Attachments> attachments,
+			ObjectProvider<DirectorNotices> directors, ObjectProvider<AttachedNode> attached,
+			ObjectProvider<NodeMetadataContributor> contributors, ConfigurableListableBeanFactory beans) {
+		if (node.attachTo().isEmpty()) {
+			ListenerSettings settings = ListenerSettingsReader.read(properties, environment, loops, tlsContexts,
+					attachments.getIfAvailable());
+			CreatedBeans<ClusterMembership> membership = new CreatedBeans<>(ClusterMembership.class, beans);
+			return new RSocketRpcServer(loops, settings, new IntendedMemberCheck(acceptor, membership::first),
+					notices.drain(), notices.readiness(), directors.getIfAvailable());
+		}
+		// The bean is missing if the application was processed ahead of time without the
+		// property
+		AttachedNode self = attached.getIfAvailable(() -> rpcAttachedNode(node, environment, contributors));
+		return new AttachedRpcServer(
+				ListenerSettingsReader.readAttached(properties, node, environment, loops, tlsContexts), acceptor,
+				notices.drain(), notices.readiness(), new AttachedRpcServer.Description(self::start, self::encoded));
 	}
 
 	@Bean

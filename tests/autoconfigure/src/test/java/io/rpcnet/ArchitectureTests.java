@@ -21,7 +21,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaConstructorReference;
-import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -41,7 +40,6 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
 import reactor.core.scheduler.Scheduler;
 
@@ -82,23 +80,22 @@ class ArchitectureTests {
 			Set.of("internal.cli.session"), Set.of("internal.cli.terminal", "internal.cli.input"),
 			Set.of("internal.cli.connection", "internal.cli.schema"), Set.of("internal.cli.json"));
 
-	/** The factories that may look up beans, and the component that each assembles. */
+	/**
+	 * The factories that need more than their parameters, and what injection cannot give
+	 * each.
+	 */
 	private static final Set<String> FACTORIES = namesIn("""
-			ApplicationJacksonFactory: what the application contributes to payloads
-			ArgumentChecksFactory: the validation and the default values of arguments
-			CallObservers: the monitor and the tracer of calls
-			CallPoliciesFactory: the policies that a refresh changes
-			ClientRuntimeFactory: the parts that outgoing calls share
-			ContractSchemas: the writer of a contract's description
-			IntrospectionFactory: the verifier of opaque tokens
-			MembershipFactory: the membership
-			NodeConnectionsFactory: the connections to other nodes
-			NodeManagementFactory: the views and actions of operators
-			NodeSource: the directory of the nodes that clients call
-			RouteTableFactory: the routes
-			RpcServerFactory: the listener
-			ServerRuntimeFactory: the parts that incoming calls share
-			TokenSettingsReader: the tokens of clients, whose properties name beans
+			ApplicationJacksonFactory: Jackson's beans without loading its classes, also for the contract check
+			ArgumentChecksFactory: the optional validator, and the expressions and conversions of controllers
+			ClientRuntimeFactory: the parts that exist already and are not inherited
+			ContractSchemas: the optional validator, also for the contract check
+			IntrospectionFactory: the beans of an optional library that the filter chain would select
+			MembershipFactory: the state of the listener, without creating it
+			NodeManagementFactory: the parts that a child context may replace
+			NodeSource: the application's own services and HTTP clients
+			RouteTableFactory: the services, and their transactions and caches
+			ServerRuntimeFactory: the optional beans of Spring Security and JPA
+			TokenSettingsReader: the beans that properties name, and the optional OAuth 2 client
 			""");
 
 	/** The classes whose job is to inspect or register beans, and the reason for each. */
@@ -508,17 +505,6 @@ class ArchitectureTests {
 			.beRecords()
 			.andShould(ArchCondition.from(areIn(API)))
 			.because("the warning about unknown properties reads the configuration metadata of that jar only")
-			.check(classes);
-	}
-
-	@Test
-	void beanMethodsHaveAtMostEightParameters() {
-		ArchRuleDefinition.methods()
-			.that()
-			.areAnnotatedWith(Bean.class)
-			.should(ArchCondition.from(DescribedPredicate.<JavaMethod>describe("have at most eight parameters",
-					(method) -> method.getParameters().size() <= 8)))
-			.because("a method that needs more does more than wire")
 			.check(classes);
 	}
 

@@ -51,10 +51,11 @@ public final class CallLocals implements SmartInitializingSingleton, ClientResou
 
 	private volatile boolean complete;
 
-	public CallLocals(ObjectProvider<RpcCallLocal<?>> provider, DefaultListableBeanFactory beans) {
+	public CallLocals(ObjectProvider<RpcCallLocal<?>> provider, ObjectProvider<StartupWarnings> warnings,
+			DefaultListableBeanFactory beans) {
 		this.provider = provider;
 		this.partial = () -> PartialCallLocals.find(beans);
-		this.warnings = beans.getBeanProvider(StartupWarnings.class);
+		this.warnings = warnings;
 	}
 
 	@Override

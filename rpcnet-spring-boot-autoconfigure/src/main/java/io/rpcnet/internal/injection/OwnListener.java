@@ -22,6 +22,11 @@ public final class OwnListener {
 		this.names = List.of(beans.getBeanNamesForType(RpcServer.class, true, false));
 	}
 
+	/** Return whether the application has a listener, without that of an ancestor. */
+	public boolean exists() {
+		return !this.names.isEmpty();
+	}
+
 	/** Return whether the application has a listener that has never started. */
 	public boolean isYetToStart() {
 		return this.names.stream()

@@ -67,7 +67,7 @@ public final class ReactiveGatewayMapping extends AbstractHandlerMapping {
 		this.ownServer = ownServer;
 		this.routers = routers;
 		this.paths = new ControllerPaths(settings, contracts, heads,
-				() -> controllers.stream()
+				() -> controllers.stream(ObjectProvider.UNFILTERED)
 					.flatMap((mapping) -> mapping.getHandlerMethods().keySet().stream())
 					.flatMap((mapping) -> mapping.getPatternsCondition().getPatterns().stream()));
 		// Before router functions and controllers, which may have a mapping for all paths
@@ -88,7 +88,7 @@ public final class ReactiveGatewayMapping extends AbstractHandlerMapping {
 	}
 
 	private Mono<Boolean> hasRoute(ServerWebExchange exchange) {
-		return Flux.fromStream(this.routers.stream())
+		return Flux.fromStream(this.routers.stream(ObjectProvider.UNFILTERED))
 			.mapNotNull(RouterFunctionMapping::getRouterFunction)
 			.concatMap((routes) -> routes.route(ServerRequest.create(exchange, List.of())))
 			.hasElements()

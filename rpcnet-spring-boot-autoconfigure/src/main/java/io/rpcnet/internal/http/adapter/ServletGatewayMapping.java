@@ -113,7 +113,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 	}
 
 	private Stream<PathPattern> controllerPatterns() {
-		return this.controllers.stream()
+		return this.controllers.stream(ObjectProvider.UNFILTERED)
 			.flatMap((mapping) -> mapping.getHandlerMethods().keySet().stream())
 			.flatMap((mapping) -> Stream.ofNullable(mapping.getPathPatternsCondition()))
 			.flatMap((condition) -> condition.getPatterns().stream());
@@ -145,7 +145,7 @@ public final class ServletGatewayMapping extends AbstractHandlerMapping {
 
 	private boolean hasRoute(HttpServletRequest request) {
 		try {
-			return this.routers.stream()
+			return this.routers.stream(ObjectProvider.UNFILTERED)
 				.flatMap((mapping) -> Stream.ofNullable(mapping.getRouterFunction()))
 				.anyMatch((routes) -> routes.route(ServerRequest.create(request, List.of())).isPresent());
 		}
