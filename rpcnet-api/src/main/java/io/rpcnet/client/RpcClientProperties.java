@@ -7,7 +7,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -65,55 +64,6 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 		@Nullable Duration attemptTimeout, @DefaultValue LoadBalancing loadBalancing,
 		@DefaultValue List<String> directors) {
 
-	private static final int DEFAULT_PORT = 7945;
-
-	/**
-	 * Create an instance.
-	 */
-	@ConstructorBinding
-	public RpcClientProperties {
-	}
-
-	/**
-	 * Create an instance without a token source.
-	 * @param ssl the TLS configuration
-	 * @param timeout the default timeout for a call
-	 * @param waitForWorker the maximum time to wait for an eligible node
-	 * @param keepaliveInterval the interval between keepalive frames
-	 * @param keepaliveMaxLifetime the time after which an unresponsive connection is
-	 * considered lost
-	 * @param maxPayloadSize the maximum size of a received payload
-	 * @param dataMimeType the MIME type of the payload format
-	 * @param contracts the client properties by contract name
-	 */
-	public RpcClientProperties(Ssl ssl, Duration timeout, Duration waitForWorker, Duration keepaliveInterval,
-			Duration keepaliveMaxLifetime, DataSize maxPayloadSize, String dataMimeType,
-			Map<String, Contract> contracts) {
-		this(ssl, timeout, waitForWorker, keepaliveInterval, keepaliveMaxLifetime, maxPayloadSize, dataMimeType,
-				contracts, null, Discovery.GOSSIP);
-	}
-
-	/**
-	 * Create an instance with the default retry and load balancing configuration.
-	 * @param ssl the TLS configuration
-	 * @param timeout the default timeout for a call
-	 * @param waitForWorker the maximum time to wait for an eligible node
-	 * @param keepaliveInterval the interval between keepalive frames
-	 * @param keepaliveMaxLifetime the time after which an unresponsive connection is
-	 * considered lost
-	 * @param maxPayloadSize the maximum size of a received payload
-	 * @param dataMimeType the MIME type of the payload format
-	 * @param contracts the client properties by contract name
-	 * @param token the token source, or null
-	 * @param discovery the service discovery mechanism
-	 */
-	public RpcClientProperties(Ssl ssl, Duration timeout, Duration waitForWorker, Duration keepaliveInterval,
-			Duration keepaliveMaxLifetime, DataSize maxPayloadSize, String dataMimeType,
-			Map<String, Contract> contracts, @Nullable Token token, Discovery discovery) {
-		this(ssl, timeout, waitForWorker, keepaliveInterval, keepaliveMaxLifetime, maxPayloadSize, dataMimeType,
-				contracts, token, discovery, Retry.DEFAULT, null, LoadBalancing.DEFAULT, List.of());
-	}
-
 	/**
 	 * Protocol of the beans that OpenFeign or Spring's HTTP service clients create for a
 	 * contract. Setting it also imports the contract, but registers no further client
@@ -158,8 +108,6 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	public record LoadBalancing(@DefaultValue("p2c") Strategy strategy, @DefaultValue("30s") Duration slowStart,
 			boolean preferZone) {
 
-		private static final LoadBalancing DEFAULT = new LoadBalancing(Strategy.P2C, Duration.ofSeconds(30), false);
-
 		/**
 		 * Load balancing strategy.
 		 */
@@ -201,18 +149,8 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 		/**
 		 * Create an instance, copying the names.
 		 */
-		@ConstructorBinding
 		public Ssl {
 			peerIdentities = List.copyOf(peerIdentities);
-		}
-
-		/**
-		 * Create an instance that accepts any certificate from a trusted CA.
-		 * @param enabled whether to use TLS, or null to use the server's value
-		 * @param bundle the name of the SSL bundle, or null for the server's bundle
-		 */
-		public Ssl(@Nullable Boolean enabled, @Nullable String bundle) {
-			this(enabled, bundle, List.of(), false);
 		}
 
 	}
@@ -233,8 +171,6 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 */
 	public record Retry(@DefaultValue("3") int maxAttempts, @DefaultValue("20ms") Duration backoff,
 			@DefaultValue("20") int budgetPercent) {
-
-		private static final Retry DEFAULT = new Retry(3, Duration.ofMillis(20), 20);
 
 	}
 
@@ -306,98 +242,6 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 			@DefaultValue("7945") int port, @Nullable ContractRetry retry, @Nullable Duration attemptTimeout,
 			@DefaultValue List<String> peerIdentities, @Nullable Protocol protocol) {
 
-		/**
-		 * Create an instance.
-		 */
-		@ConstructorBinding
-		public Contract {
-		}
-
-		/**
-		 * Create an instance that does not set the protocol.
-		 * @param timeout the timeout for a call, or null for the default
-		 * @param waitForWorker the maximum time to wait for an eligible node, or null for
-		 * the default
-		 * @param dataMimeType the MIME type of the payload format, or null for the
-		 * default
-		 * @param tags the tags that a called node must have
-		 * @param addresses the fixed server addresses, as host:port
-		 * @param methods the client properties by method name
-		 * @param token the token source, or null
-		 * @param serviceId the Spring Cloud service ID, or null
-		 * @param port the RPC port of service instances that do not publish one
-		 * @param retry the retry configuration, or null for the client's
-		 * @param attemptTimeout the timeout of one attempt, or null for the client's
-		 * @param peerIdentities the names of the certificates that may serve the contract
-		 */
-		public Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
-				Map<String, String> tags, List<String> addresses, Map<String, Method> methods, @Nullable Token token,
-				@Nullable String serviceId, int port, @Nullable ContractRetry retry, @Nullable Duration attemptTimeout,
-				List<String> peerIdentities) {
-			this(timeout, waitForWorker, dataMimeType, tags, addresses, methods, token, serviceId, port, retry,
-					attemptTimeout, peerIdentities, null);
-		}
-
-		/**
-		 * Create an instance for a contract that any node may serve.
-		 * @param timeout the timeout for a call, or null for the default
-		 * @param waitForWorker the maximum time to wait for an eligible node, or null for
-		 * the default
-		 * @param dataMimeType the MIME type of the payload format, or null for the
-		 * default
-		 * @param tags the tags that a called node must have
-		 * @param addresses the fixed server addresses, as host:port
-		 * @param methods the client properties by method name
-		 * @param token the token source, or null
-		 * @param serviceId the Spring Cloud service ID, or null
-		 * @param port the RPC port of service instances that do not publish one
-		 * @param retry the retry configuration, or null for the client's
-		 * @param attemptTimeout the timeout of one attempt, or null for the client's
-		 */
-		public Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
-				Map<String, String> tags, List<String> addresses, Map<String, Method> methods, @Nullable Token token,
-				@Nullable String serviceId, int port, @Nullable ContractRetry retry,
-				@Nullable Duration attemptTimeout) {
-			this(timeout, waitForWorker, dataMimeType, tags, addresses, methods, token, serviceId, port, retry,
-					attemptTimeout, List.of());
-		}
-
-		/**
-		 * Create an instance that inherits the client's retry configuration.
-		 * @param timeout the timeout for a call, or null for the default
-		 * @param waitForWorker the maximum time to wait for an eligible node, or null for
-		 * the default
-		 * @param dataMimeType the MIME type of the payload format, or null for the
-		 * default
-		 * @param tags the tags that a called node must have
-		 * @param addresses the fixed server addresses, as host:port
-		 * @param methods the client properties by method name
-		 * @param token the token source, or null
-		 * @param serviceId the Spring Cloud service ID, or null
-		 * @param port the RPC port of service instances that do not publish one
-		 */
-		public Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
-				Map<String, String> tags, List<String> addresses, Map<String, Method> methods, @Nullable Token token,
-				@Nullable String serviceId, int port) {
-			this(timeout, waitForWorker, dataMimeType, tags, addresses, methods, token, serviceId, port, null, null);
-		}
-
-		/**
-		 * Create an instance without a contract-specific token source.
-		 * @param timeout the timeout for a call, or null for the default
-		 * @param waitForWorker the maximum time to wait for an eligible node, or null for
-		 * the default
-		 * @param dataMimeType the MIME type of the payload format, or null for the
-		 * default
-		 * @param tags the tags that a called node must have
-		 * @param addresses the fixed server addresses, as host:port
-		 * @param methods the client properties by method name
-		 */
-		public Contract(@Nullable Duration timeout, @Nullable Duration waitForWorker, @Nullable String dataMimeType,
-				Map<String, String> tags, List<String> addresses, Map<String, Method> methods) {
-			this(timeout, waitForWorker, dataMimeType, tags, addresses, methods, null, null, DEFAULT_PORT);
-		}
-
 	}
 
 	/**
@@ -424,26 +268,6 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	public record Token(@Nullable String value, @Nullable Path file, @Nullable String registration,
 			@Nullable String provider, boolean relay, @Nullable RelayFrom relayFrom) {
 
-		/**
-		 * Create an instance.
-		 */
-		@ConstructorBinding
-		public Token {
-		}
-
-		/**
-		 * Create an instance that does not set where a relayed token is found.
-		 * @param value the literal token, or null
-		 * @param file the file that contains the token, or null
-		 * @param registration the name of a client registration, or null
-		 * @param provider the name of a provider bean, or null
-		 * @param relay whether to relay the token of the call being handled
-		 */
-		public Token(@Nullable String value, @Nullable Path file, @Nullable String registration,
-				@Nullable String provider, boolean relay) {
-			this(value, file, registration, provider, relay, null);
-		}
-
 		@Override
 		public String toString() {
 			return "Token[file=%s, registration=%s, provider=%s, relay=%s, relayFrom=%s]".formatted(this.file,
@@ -465,22 +289,6 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 */
 	public record Method(@Nullable Duration timeout, @DefaultValue Map<String, String> tags,
 			@Nullable MethodRetry retry, @Nullable Duration attemptTimeout) {
-
-		/**
-		 * Create an instance.
-		 */
-		@ConstructorBinding
-		public Method {
-		}
-
-		/**
-		 * Create an instance that inherits the contract's retry configuration.
-		 * @param timeout the timeout for a call, or null for the default
-		 * @param tags the tags that a called node must have
-		 */
-		public Method(@Nullable Duration timeout, Map<String, String> tags) {
-			this(timeout, tags, null, null);
-		}
 
 	}
 

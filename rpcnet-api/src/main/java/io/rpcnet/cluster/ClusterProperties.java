@@ -6,7 +6,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -55,32 +54,8 @@ public record ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress
 	/**
 	 * Create an instance, copying the seeds.
 	 */
-	@ConstructorBinding
 	public ClusterProperties {
 		seeds = List.copyOf(seeds);
-	}
-
-	/**
-	 * Create an instance without network partition detection.
-	 * @param enabled whether to join a cluster, or null for the default
-	 * @param address the address to bind to, or null for all addresses
-	 * @param port the gossip port, or null for 7946
-	 * @param advertisedAddress the host that other members connect to, or null for the
-	 * default
-	 * @param advertisedPort the port that other members connect to, or null for the bound
-	 * port
-	 * @param seeds the seed addresses, as host:port
-	 * @param startup the startup behavior
-	 * @param startupTimeout the maximum time to wait for another member at startup
-	 * @param namespace the name of the cluster
-	 * @param ssl the TLS configuration
-	 * @param readiness the readiness conditions
-	 */
-	public ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress address, @Nullable Integer port,
-			@Nullable String advertisedAddress, @Nullable Integer advertisedPort, List<String> seeds, Startup startup,
-			Duration startupTimeout, String namespace, Ssl ssl, Readiness readiness) {
-		this(enabled, address, port, advertisedAddress, advertisedPort, seeds, startup, startupTimeout, namespace, ssl,
-				readiness, 0, NodeRole.DIRECTOR, OnMinority.REPORT);
 	}
 
 	/**
@@ -99,18 +74,8 @@ public record ClusterProperties(@Nullable Boolean enabled, @Nullable InetAddress
 		/**
 		 * Create an instance, copying the names.
 		 */
-		@ConstructorBinding
 		public Ssl {
 			peerIdentities = List.copyOf(peerIdentities);
-		}
-
-		/**
-		 * Create an instance that accepts any certificate from a trusted CA.
-		 * @param enabled whether gossip uses mutual TLS
-		 * @param bundle the name of the SSL bundle, or null for the server's bundle
-		 */
-		public Ssl(boolean enabled, @Nullable String bundle) {
-			this(enabled, bundle, List.of());
 		}
 
 	}

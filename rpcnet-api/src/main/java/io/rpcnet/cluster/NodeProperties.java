@@ -5,7 +5,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -37,24 +36,9 @@ public record NodeProperties(@Nullable String label, @DefaultValue("peer") NodeR
 	/**
 	 * Create an instance, copying the tags and addresses.
 	 */
-	@ConstructorBinding
 	public NodeProperties {
 		tags = Map.copyOf(tags);
 		attachTo = List.copyOf(attachTo);
-	}
-
-	/**
-	 * Create an instance for a node that is not attached to a director.
-	 * @param label the display name, or null for the default
-	 * @param role the role in the cluster
-	 * @param zone the availability zone, or null
-	 * @param region the region, or null
-	 * @param weight the load balancing weight
-	 * @param tags the tag values by name
-	 */
-	public NodeProperties(@Nullable String label, NodeRole role, @Nullable String zone, @Nullable String region,
-			int weight, Map<String, String> tags) {
-		this(label, role, zone, region, weight, tags, List.of());
 	}
 
 }

@@ -4,7 +4,6 @@ import java.time.ZoneId;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 
 /**
  * Configuration properties for CBOR and JSON payloads, bound to
@@ -22,22 +21,5 @@ import org.springframework.boot.context.properties.bind.ConstructorBinding;
 @ConfigurationProperties("rpcnet.serialization")
 public record SerializationProperties(@Nullable Boolean applyModulesAndViews, @Nullable Integer maxPageSize,
 		@Nullable ZoneId timeZone) {
-
-	/**
-	 * Create an instance.
-	 */
-	@ConstructorBinding
-	public SerializationProperties {
-	}
-
-	/**
-	 * Create an instance that applies date patterns in UTC.
-	 * @param applyModulesAndViews whether to apply modules and views, or null for the
-	 * default
-	 * @param maxPageSize the maximum page size, or null for the default
-	 */
-	public SerializationProperties(@Nullable Boolean applyModulesAndViews, @Nullable Integer maxPageSize) {
-		this(applyModulesAndViews, maxPageSize, null);
-	}
 
 }

@@ -5,7 +5,6 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -26,18 +25,8 @@ public record DevProperties(@DefaultValue("false") boolean enabled, @Nullable Pa
 	/**
 	 * Create an instance, copying the permissions.
 	 */
-	@ConstructorBinding
 	public DevProperties {
 		permissions = List.copyOf(permissions);
-	}
-
-	/**
-	 * Create an instance that grants all permissions.
-	 * @param enabled whether to enable development mode
-	 * @param directory the certificate directory, or null for the default
-	 */
-	public DevProperties(boolean enabled, @Nullable Path directory) {
-		this(enabled, directory, List.of("*"));
 	}
 
 }

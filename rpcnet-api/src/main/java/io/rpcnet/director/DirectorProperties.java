@@ -5,7 +5,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -39,58 +38,12 @@ public record DirectorProperties(@DefaultValue List<String> forward, @DefaultVal
 	/**
 	 * Create an instance, copying the lists.
 	 */
-	@ConstructorBinding
 	public DirectorProperties {
 		forward = List.copyOf(forward);
 		overflow = List.copyOf(overflow);
 		regions = List.copyOf(regions);
 		attach = Map.copyOf(attach);
 		contracts = Map.copyOf(contracts);
-	}
-
-	/**
-	 * Create an instance for a director that lets any worker serve a contract.
-	 * @param forward the names of the contracts to forward
-	 * @param overflow the names of the contracts that can fail over to another region
-	 * @param regions the other regions, in the order in which they are tried
-	 * @param attach the contracts that attached workers may serve, by certificate
-	 * identity
-	 * @param withholdTokens whether to withhold tokens from attached workers, or null
-	 */
-	public DirectorProperties(List<String> forward, List<String> overflow, List<Region> regions,
-			Map<String, List<String>> attach, @Nullable Boolean withholdTokens) {
-		this(forward, overflow, regions, attach, withholdTokens, Map.of());
-	}
-
-	/**
-	 * Create an instance for a director that relays tokens to attached workers.
-	 * @param forward the names of the contracts to forward
-	 * @param overflow the names of the contracts that can fail over to another region
-	 * @param regions the other regions, in the order in which they are tried
-	 * @param attach the contracts that attached workers may serve, by certificate
-	 * identity
-	 */
-	public DirectorProperties(List<String> forward, List<String> overflow, List<Region> regions,
-			Map<String, List<String>> attach) {
-		this(forward, overflow, regions, attach, null);
-	}
-
-	/**
-	 * Create an instance for a director that does not accept attached workers.
-	 * @param forward the names of the contracts to forward
-	 * @param overflow the names of the contracts that can fail over to another region
-	 * @param regions the other regions, in the order in which they are tried
-	 */
-	public DirectorProperties(List<String> forward, List<String> overflow, List<Region> regions) {
-		this(forward, overflow, regions, Map.of());
-	}
-
-	/**
-	 * Create an instance for a director without multi-region failover.
-	 * @param forward the names of the contracts to forward
-	 */
-	public DirectorProperties(List<String> forward) {
-		this(forward, List.of(), List.of());
 	}
 
 	/**

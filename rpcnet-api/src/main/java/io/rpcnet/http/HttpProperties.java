@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -41,27 +40,10 @@ public record HttpProperties(@DefaultValue List<String> contracts, @DefaultValue
 	/**
 	 * Create an instance, copying the collections.
 	 */
-	@ConstructorBinding
 	public HttpProperties {
 		contracts = List.copyOf(contracts);
 		anonymous = List.copyOf(anonymous);
 		headers = Map.copyOf(headers);
-	}
-
-	/**
-	 * Create an instance with the defaults of {@link #headers()}, {@link #lenient()} and
-	 * {@link #writeTimeout()}.
-	 * @param contracts the names of the offered contracts
-	 * @param anonymous the names of the contracts that need no authentication
-	 * @param path the base path
-	 * @param readTimeout the time for the next part of a request body
-	 * @param heartbeatInterval the interval between heartbeats
-	 * @param openapi the configuration of the OpenAPI document
-	 */
-	public HttpProperties(List<String> contracts, List<String> anonymous, String path, Duration readTimeout,
-			Duration heartbeatInterval, OpenApi openapi) {
-		this(contracts, anonymous, path, readTimeout, heartbeatInterval, openapi, Map.of(), false,
-				Duration.ofSeconds(30));
 	}
 
 	/**

@@ -3,7 +3,6 @@ package io.rpcnet.lifecycle;
 import java.time.Duration;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -22,21 +21,5 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("rpcnet.lifecycle")
 public record LifecycleProperties(@DefaultValue("20s") Duration drainTimeout,
 		@DefaultValue("5s") Duration streamDrainTimeout, @DefaultValue("last-resort") ReadinessMode readinessMode) {
-
-	/**
-	 * Create the properties.
-	 */
-	@ConstructorBinding
-	public LifecycleProperties {
-	}
-
-	/**
-	 * Create the properties with the default readiness mode.
-	 * @param drainTimeout the time limit for in-flight requests
-	 * @param streamDrainTimeout the time limit for streams and channels
-	 */
-	public LifecycleProperties(Duration drainTimeout, Duration streamDrainTimeout) {
-		this(drainTimeout, streamDrainTimeout, ReadinessMode.LAST_RESORT);
-	}
 
 }

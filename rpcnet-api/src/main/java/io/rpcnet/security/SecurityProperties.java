@@ -6,7 +6,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -39,56 +38,6 @@ public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValu
 		@DefaultValue Map<String, List<String>> identities, @DefaultValue List<String> directors,
 		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof,
 		@DefaultValue Introspection introspection) {
-
-	/**
-	 * Create an instance.
-	 */
-	@ConstructorBinding
-	public SecurityProperties {
-	}
-
-	/**
-	 * Create an instance without token introspection.
-	 * @param defaultRule the access rule for methods without an explicit rule, or null
-	 * for the default
-	 * @param enforce whether to reject calls that violate an access rule
-	 * @param identities the permissions by certificate identity
-	 * @param directors the names of the trusted directors
-	 * @param contracts the access rules by contract name
-	 * @param dpopWithoutProof where DPoP-bound tokens are accepted as bearer tokens
-	 */
-	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities,
-			List<String> directors, Map<String, Contract> contracts, DpopWithoutProof dpopWithoutProof) {
-		this(defaultRule, enforce, identities, directors, contracts, dpopWithoutProof,
-				new Introspection(IntrospectedTokens.NONE, Duration.ofSeconds(30), 50));
-	}
-
-	/**
-	 * Create an instance with the default treatment of DPoP-bound tokens.
-	 * @param defaultRule the access rule for methods without an explicit rule, or null
-	 * for the default
-	 * @param enforce whether to reject calls that violate an access rule
-	 * @param identities the permissions by certificate identity
-	 * @param directors the names of the trusted directors
-	 * @param contracts the access rules by contract name
-	 */
-	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities,
-			List<String> directors, Map<String, Contract> contracts) {
-		this(defaultRule, enforce, identities, directors, contracts, DpopWithoutProof.RPC_ONLY);
-	}
-
-	/**
-	 * Create an instance without trusted directors.
-	 * @param defaultRule the access rule for methods without an explicit rule, or null
-	 * for the default
-	 * @param enforce whether to reject calls that violate an access rule
-	 * @param identities the permissions by certificate identity
-	 * @param contracts the access rules by contract name
-	 */
-	public SecurityProperties(@Nullable DefaultRule defaultRule, boolean enforce, Map<String, List<String>> identities,
-			Map<String, Contract> contracts) {
-		this(defaultRule, enforce, identities, List.of(), contracts);
-	}
 
 	/**
 	 * Verification of opaque tokens.

@@ -4,7 +4,6 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
 /**
@@ -48,72 +47,6 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 		@Nullable Boolean openEntityManager, boolean enforceRequestParameters, boolean adaptiveLimit) {
 
 	/**
-	 * Create an instance.
-	 */
-	@ConstructorBinding
-	public HandlerProperties {
-	}
-
-	/**
-	 * Create an instance without the adaptive limit.
-	 * @param maxThreads the maximum number of threads, or null for 10 per processor
-	 * @param queueCapacity the maximum number of queued calls per thread
-	 * @param interruptOnCancel whether to interrupt handlers, or null for the default
-	 * @param contracts the properties of individual contracts
-	 * @param earlyRejection whether to reject calls that would miss their deadline
-	 * @param validateArguments whether to apply the constraints of parameters
-	 * @param openEntityManager whether to keep an entity manager open, or null for the
-	 * default
-	 * @param enforceRequestParameters whether to apply the annotations of request
-	 * parameters
-	 */
-	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity, @Nullable Boolean interruptOnCancel,
-			Map<String, Contract> contracts, boolean earlyRejection, boolean validateArguments,
-			@Nullable Boolean openEntityManager, boolean enforceRequestParameters) {
-		this(maxThreads, queueCapacity, interruptOnCancel, contracts, earlyRejection, validateArguments,
-				openEntityManager, enforceRequestParameters, false);
-	}
-
-	/**
-	 * Create an instance that does not enforce request parameters.
-	 * @param maxThreads the maximum number of threads, or null for 10 per processor
-	 * @param queueCapacity the maximum number of queued calls per thread
-	 * @param interruptOnCancel whether to interrupt handlers, or null for the default
-	 * @param contracts the properties of individual contracts
-	 * @param earlyRejection whether to reject calls that would miss their deadline
-	 * @param validateArguments whether to apply the constraints of parameters
-	 * @param openEntityManager whether to keep an entity manager open, or null for the
-	 * default
-	 */
-	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity, @Nullable Boolean interruptOnCancel,
-			Map<String, Contract> contracts, boolean earlyRejection, boolean validateArguments,
-			@Nullable Boolean openEntityManager) {
-		this(maxThreads, queueCapacity, interruptOnCancel, contracts, earlyRejection, validateArguments,
-				openEntityManager, false);
-	}
-
-	/**
-	 * Create an instance with early rejection and validation.
-	 * @param maxThreads the maximum number of threads, or null for 10 per processor
-	 * @param queueCapacity the maximum number of queued calls per thread
-	 * @param interruptOnCancel whether to interrupt handlers, or null for the default
-	 * @param contracts the properties of individual contracts
-	 */
-	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity, @Nullable Boolean interruptOnCancel,
-			Map<String, Contract> contracts) {
-		this(maxThreads, queueCapacity, interruptOnCancel, contracts, true, true, null);
-	}
-
-	/**
-	 * Create an instance with the default interrupt behavior.
-	 * @param maxThreads the maximum number of threads, or null for 10 per processor
-	 * @param queueCapacity the maximum number of queued calls per thread
-	 */
-	public HandlerProperties(@Nullable Integer maxThreads, int queueCapacity) {
-		this(maxThreads, queueCapacity, null, Map.of());
-	}
-
-	/**
 	 * Handler properties for one contract.
 	 *
 	 * @param interruptOnCancel Whether to interrupt the blocking handlers of this
@@ -129,22 +62,6 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 	public record Contract(@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Method> methods,
 			@Nullable Integer maxConcurrentRequests) {
 
-		/**
-		 * Create an instance.
-		 */
-		@ConstructorBinding
-		public Contract {
-		}
-
-		/**
-		 * Create an instance without a concurrency limit.
-		 * @param interruptOnCancel whether to interrupt handlers, or null for the default
-		 * @param methods the properties of individual methods
-		 */
-		public Contract(@Nullable Boolean interruptOnCancel, Map<String, Method> methods) {
-			this(interruptOnCancel, methods, null);
-		}
-
 	}
 
 	/**
@@ -157,22 +74,6 @@ public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("100
 	 * default.
 	 */
 	public record Method(@Nullable Boolean interruptOnCancel, @Nullable Integer maxConcurrentRequests) {
-
-		/**
-		 * Create an instance.
-		 */
-		@ConstructorBinding
-		public Method {
-		}
-
-		/**
-		 * Create an instance without a concurrency limit.
-		 * @param interruptOnCancel whether to interrupt the handler, or null for the
-		 * default
-		 */
-		public Method(@Nullable Boolean interruptOnCancel) {
-			this(interruptOnCancel, null);
-		}
 
 	}
 

@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.ConstructorBinding;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.unit.DataSize;
 
@@ -63,45 +62,6 @@ public record ServerProperties(@Nullable Boolean enabled, @Nullable String addre
 		@DefaultValue("10000") int maxRequestsPerConnection, @Nullable Integer maxConcurrentRequests,
 		@DefaultValue("5s") Duration handshakeTimeout, @DefaultValue("5s") Duration setupTimeout,
 		@DefaultValue("10m") Duration idleTimeout, @Nullable Duration maxConnectionAge) {
-
-	/**
-	 * Create an instance.
-	 */
-	@ConstructorBinding
-	public ServerProperties {
-	}
-
-	/**
-	 * Create an instance without a maximum connection age.
-	 * @param enabled whether to start the listener, or null for the default
-	 * @param address the address to bind to, or null for all addresses
-	 * @param port the port to bind to, or null for 7945
-	 * @param advertisedAddress the host that other nodes connect to, or null for the
-	 * default
-	 * @param advertisedPort the port that other nodes connect to, or null for the bound
-	 * port
-	 * @param ssl the TLS configuration
-	 * @param maxPayloadSize the maximum size of a payload
-	 * @param maxMetadataSize the maximum size of a payload's metadata
-	 * @param maxFrameSize the maximum size of a frame
-	 * @param maxConnections the maximum number of open connections
-	 * @param maxRequestsPerConnection the maximum number of in-flight calls per
-	 * connection
-	 * @param maxConcurrentRequests the maximum number of in-flight requests, or null for
-	 * no limit
-	 * @param handshakeTimeout the timeout for the TLS handshake
-	 * @param setupTimeout the timeout for the SETUP frame
-	 * @param idleTimeout the time after which an idle connection is closed
-	 */
-	public ServerProperties(@Nullable Boolean enabled, @Nullable String address, @Nullable Integer port,
-			@Nullable String advertisedAddress, @Nullable Integer advertisedPort, Ssl ssl, DataSize maxPayloadSize,
-			DataSize maxMetadataSize, DataSize maxFrameSize, int maxConnections, int maxRequestsPerConnection,
-			@Nullable Integer maxConcurrentRequests, Duration handshakeTimeout, Duration setupTimeout,
-			Duration idleTimeout) {
-		this(enabled, address, port, advertisedAddress, advertisedPort, ssl, maxPayloadSize, maxMetadataSize,
-				maxFrameSize, maxConnections, maxRequestsPerConnection, maxConcurrentRequests, handshakeTimeout,
-				setupTimeout, idleTimeout, null);
-	}
 
 	/**
 	 * TLS configuration of the RPC listener.

@@ -35,7 +35,7 @@ public final class ApplicationJacksonFactory {
 		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
 		SerializationProperties properties = Objects.requireNonNullElse(
 				beans.getBeanProvider(SerializationProperties.class).getIfAvailable(),
-				new SerializationProperties(null, null));
+				new SerializationProperties(null, null, null));
 		PageSizes pageSizes = pageSizesOfControllers(environment, beans).limitedTo(properties.maxPageSize());
 		return new ApplicationJackson(properties, pageSizes, largestPayload(environment, beans), warnings,
 				() -> beans.getBeanProvider(JsonMapper.class), () -> beans.getBeanProvider(JacksonModule.class),

@@ -3,12 +3,12 @@ package io.rpcnet.internal.cluster;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.TestProperties;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.Node;
@@ -29,10 +29,10 @@ final class SimulatedMember {
 	/** How many directors the members expect, to detect a partition. */
 	static final int DIRECTORS = 5;
 
-	private static final ClusterProperties PROPERTIES = new ClusterProperties(null, null, null, null, null, List.of(),
-			ClusterProperties.Startup.LAZY, Duration.ZERO, "rpcnet", new ClusterProperties.Ssl(false, null),
-			new ClusterProperties.Readiness(0, List.of(), Duration.ZERO), DIRECTORS, NodeRole.DIRECTOR,
-			ClusterProperties.OnMinority.OUT_OF_SERVICE);
+	private static final ClusterProperties PROPERTIES = TestProperties.bind(ClusterProperties.class,
+			"rpcnet.cluster.startup-timeout=0s", "rpcnet.cluster.ssl.enabled=false",
+			"rpcnet.cluster.readiness.min-workers=0", "rpcnet.cluster.readiness.damping=0s",
+			"rpcnet.cluster.expected-size=" + DIRECTORS, "rpcnet.cluster.on-minority=out-of-service");
 
 	private final VirtualTime.Process process = new VirtualTime.Process();
 
@@ -54,7 +54,7 @@ final class SimulatedMember {
 		this.process.run(() -> {
 			this.membership.addListener(listener);
 			this.readiness = ClusterReadiness.of(this.membership, new Reachability(), PROPERTIES,
-					new NodeProperties(null, self().role(), null, null, 100, Map.of()), VirtualTime::nanos);
+					TestProperties.bind(NodeProperties.class, "rpcnet.node.role=" + self().role()), VirtualTime::nanos);
 			this.readiness.watch(Majority.of(PROPERTIES, this.membership, (event) -> {
 			}, VirtualTime::nanos), true);
 			this.membership.start();

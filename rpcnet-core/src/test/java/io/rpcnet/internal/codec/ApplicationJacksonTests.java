@@ -77,7 +77,7 @@ class ApplicationJacksonTests {
 	@CsvSource({ ", true, true", "true, false, false", "false, true, false" })
 	void moduleBeanAppliesOrIsReported(Boolean apply, boolean sent, boolean reported, CapturedOutput output) {
 		this.beans.addBean("module", new SimpleModule().setMixInAnnotation(Customer.class, WithoutHash.class));
-		this.beans.addBean("properties", new SerializationProperties(apply, null));
+		this.beans.addBean("properties", new SerializationProperties(apply, null, null));
 		assertThat(write(Customers.class, PayloadCodecs.CBOR).contains("5f4d")).isEqualTo(sent);
 		assertThat(output.getAll().contains("the fields [passwordHash]")).isEqualTo(reported);
 	}
@@ -92,7 +92,7 @@ class ApplicationJacksonTests {
 
 	@Test
 	void viewOfAParameterLimitsWhatIsRead() {
-		this.beans.addBean("properties", new SerializationProperties(true, null));
+		this.beans.addBean("properties", new SerializationProperties(true, null, null));
 		MethodCodec codec = codec(Accounts.class, PayloadCodecs.CBOR);
 		Object[] arguments = { new Account("a", true), new Account("b", true) };
 		codec.arguments().decode(codec.arguments().encode(arguments), codec.arguments().form(), arguments);

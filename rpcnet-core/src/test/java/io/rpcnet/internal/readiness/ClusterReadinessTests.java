@@ -3,6 +3,7 @@ package io.rpcnet.internal.readiness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 import org.awaitility.Awaitility;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.rpcnet.TestProperties;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeProperties;
@@ -306,13 +308,14 @@ class ClusterReadinessTests {
 	}
 
 	private static ClusterProperties cluster(Integer minWorkers, List<String> required, Duration damping) {
-		return new ClusterProperties(null, null, null, null, null, List.of(), ClusterProperties.Startup.LAZY,
-				Duration.ofSeconds(30), "rpcnet", new ClusterProperties.Ssl(false, null, List.of()),
-				new ClusterProperties.Readiness(minWorkers, required, damping));
+		return TestProperties.bind(ClusterProperties.class,
+				"rpcnet.cluster.readiness.min-workers=" + Objects.toString(minWorkers, ""),
+				"rpcnet.cluster.readiness.required-contracts=" + String.join(",", required),
+				"rpcnet.cluster.readiness.damping=" + damping);
 	}
 
 	private static NodeProperties node(NodeRole role) {
-		return new NodeProperties(null, role, null, null, 100, Map.of());
+		return TestProperties.bind(NodeProperties.class, "rpcnet.node.role=" + role);
 	}
 
 	private static Node member(String label, NodeRole role, NodeState state) {

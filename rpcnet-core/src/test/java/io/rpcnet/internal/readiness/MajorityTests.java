@@ -2,7 +2,6 @@ package io.rpcnet.internal.readiness;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.rpcnet.TestProperties;
 import io.rpcnet.cluster.ClusterProperties;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeProperties;
@@ -266,7 +266,7 @@ class MajorityTests {
 	@Test
 	void minorityIsUnreadyWithoutFurtherDelayIfThatIsRequired() {
 		ClusterReadiness readiness = ClusterReadiness.of(this.membership, new Reachability(), settings(3),
-				new NodeProperties(null, NodeRole.PEER, null, null, 100, Map.of()), this.clock::get);
+				TestProperties.bind(NodeProperties.class), this.clock::get);
 		readiness.watch(this.majority, true);
 		join("b", "c");
 		fail("b", "c");
@@ -287,10 +287,8 @@ class MajorityTests {
 	}
 
 	private static ClusterProperties settings(int size, NodeRole role) {
-		return new ClusterProperties(null, null, null, null, null, List.of(), ClusterProperties.Startup.LAZY,
-				Duration.ofSeconds(30), "rpcnet", new ClusterProperties.Ssl(false, null),
-				new ClusterProperties.Readiness(null, List.of(), Duration.ZERO), size, role,
-				ClusterProperties.OnMinority.REPORT);
+		return TestProperties.bind(ClusterProperties.class, "rpcnet.cluster.readiness.damping=0s",
+				"rpcnet.cluster.expected-size=" + size, "rpcnet.cluster.expected-role=" + role);
 	}
 
 	private void join(String... labels) {

@@ -1,10 +1,8 @@
 package io.rpcnet.internal.security;
 
-import java.util.List;
-import java.util.Map;
-
 import org.junit.jupiter.api.Test;
 
+import io.rpcnet.TestProperties;
 import io.rpcnet.security.SecurityProperties;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,8 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ForwardedNamesTests {
 
-	private final CertificateCallers callers = CertificateCallers
-		.of(new SecurityProperties(null, true, Map.of("owner.example.com", List.of("vault:open")), Map.of()), null);
+	private final CertificateCallers callers = CertificateCallers.of(
+			TestProperties.bind(SecurityProperties.class, "rpcnet.security.identities[owner.example.com]=vault:open"),
+			null);
 
 	@Test
 	void onlyAlternativeNamesOfTheRightKindPermit() {

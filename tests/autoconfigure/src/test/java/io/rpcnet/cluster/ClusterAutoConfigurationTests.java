@@ -35,6 +35,7 @@ import org.springframework.core.NestedExceptionUtils;
 import org.springframework.mock.env.MockEnvironment;
 
 import io.rpcnet.TestCertificates;
+import io.rpcnet.TestProperties;
 import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
@@ -240,10 +241,7 @@ class ClusterAutoConfigurationTests {
 
 	@Test
 	void whenDefaultPortIsTakenInDevelopmentThenTakesAFreeOne() {
-		ClusterProperties settings = new ClusterProperties(null, null, null, null, null, List.of(),
-				ClusterProperties.Startup.LAZY, Duration.ofSeconds(30), "rpcnet",
-				new ClusterProperties.Ssl(false, null, List.of()),
-				new ClusterProperties.Readiness(null, List.of(), Duration.ZERO));
+		ClusterProperties settings = TestProperties.bind(ClusterProperties.class, "rpcnet.cluster.ssl.enabled=false");
 		MockEnvironment environment = new MockEnvironment();
 		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, null).anyPortInstead())
 			.isTrue();

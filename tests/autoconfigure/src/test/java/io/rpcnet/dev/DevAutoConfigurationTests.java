@@ -30,6 +30,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
+import io.rpcnet.TestProperties;
 import io.rpcnet.internal.dev.DevCertificates;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.tls.TestTls;
@@ -122,14 +123,17 @@ class DevAutoConfigurationTests {
 	@Test
 	void whenProcessedAheadOfTimeWithItAndStartedWithoutThenThereIsNoBundle() {
 		DefaultSslBundleRegistry registry = new DefaultSslBundleRegistry();
-		new DevAutoConfiguration().rpcDevelopmentBundle(new DevProperties(false, directory()), new MockEnvironment())
+		new DevAutoConfiguration()
+			.rpcDevelopmentBundle(TestProperties.bind(DevProperties.class, "rpcnet.dev.directory=" + directory()),
+					new MockEnvironment())
 			.registerBundles(registry);
 		assertThat(registry.getBundleNames()).isEmpty();
 	}
 
 	@Test
 	void whenProcessedAheadOfTimeWithItAndStartedWithoutThenCertificatesPermitNothing() {
-		LocalIssuer issuer = new DevAutoConfiguration().rpcDevelopmentIssuer(new DevProperties(false, directory()));
+		LocalIssuer issuer = new DevAutoConfiguration()
+			.rpcDevelopmentIssuer(TestProperties.bind(DevProperties.class, "rpcnet.dev.directory=" + directory()));
 		assertThat(issuer.permissions()).isEmpty();
 		assertThat(issuer.key().get()).isNull();
 	}

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 
@@ -41,9 +42,6 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 	public static final String CLIENT = "rpcnet.client";
 
 	public static final String CONTRACTS = PeerIdentityPolicy.CONTRACTS;
-
-	private static final RpcClientProperties.Contract NOTHING = new RpcClientProperties.Contract(null, null, null,
-			Map.of(), List.of(), Map.of());
 
 	/**
 	 * Read the settings.
@@ -79,7 +77,9 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 
 	private ContractSettings read(ClientSettings common, String name, String key, Map<String, ContractMethod> methods,
 			@Nullable Object keys) {
-		RpcClientProperties.Contract set = this.contracts.getOrDefault(RelaxedName.of(name).letters(), NOTHING);
+		RpcClientProperties.Contract set = Objects.requireNonNullElseGet(
+				this.contracts.get(RelaxedName.of(name).letters()),
+				() -> new Binder(List.of()).bindOrCreate(CONTRACTS, RpcClientProperties.Contract.class));
 		String path = ConfigurableNames.key(CONTRACTS, key);
 		ConfigurableNames.requireComponents(keys, RpcClientProperties.Contract.class, path, "a contract");
 		ConfigurableNames.requireComponents(retry(keys), RpcClientProperties.ContractRetry.class, path + ".retry",

@@ -130,7 +130,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 
 	private static void warnOfDisabledToken(String name, ContractSettings contract) {
 		if (contract.addresses().isEmpty()
-				&& new RpcClientProperties.Token(null, null, null, null, false).equals(contract.token())) {
+				&& new RpcClientProperties.Token(null, null, null, null, false, null).equals(contract.token())) {
 			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
 			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, logger,
 					"'{}' names no token source, so its calls still carry the token of '{}' or of an RpcTokenProvider bean, "

@@ -63,8 +63,7 @@ public final class SecurityRefresh {
 				}
 				gate.use(certificates, read.properties());
 			}
-			boolean changed = !refreshable(read.properties()).equals(refreshable(this.last))
-					|| !decisions.equals(this.rules.now());
+			boolean changed = !refreshable(read.properties()).equals(this.last) || !decisions.equals(this.rules.now());
 			this.last = read.properties();
 			this.problem = null;
 			this.rules.use(decisions);
@@ -81,9 +80,9 @@ public final class SecurityRefresh {
 	}
 
 	// The properties of introspection need a restart
-	private static SecurityProperties refreshable(SecurityProperties all) {
+	private SecurityProperties refreshable(SecurityProperties all) {
 		return new SecurityProperties(all.defaultRule(), all.enforce(), all.identities(), all.directors(),
-				all.contracts(), all.dpopWithoutProof());
+				all.contracts(), all.dpopWithoutProof(), this.last.introspection());
 	}
 
 	/** Return why the current properties are not applied, or null if they are. */

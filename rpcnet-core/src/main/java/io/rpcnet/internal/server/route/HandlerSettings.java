@@ -84,12 +84,12 @@ public record HandlerSettings(Map<String, HandlerProperties.Contract> contracts)
 
 	HandlerProperties.Contract contract(String name) {
 		return Objects.requireNonNullElseGet(this.contracts.get(RelaxedName.of(name).letters()),
-				() -> new HandlerProperties.Contract(null, Map.of()));
+				() -> new HandlerProperties.Contract(null, Map.of(), null));
 	}
 
 	HandlerProperties.Method method(String contract, String name) {
 		return Objects.requireNonNullElseGet(contract(contract).methods().get(RelaxedName.of(name).letters()),
-				() -> new HandlerProperties.Method(null));
+				() -> new HandlerProperties.Method(null, null));
 	}
 
 }

@@ -1,8 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.util.List;
-import java.util.Map;
-
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -28,6 +25,7 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.TestCertificates;
+import io.rpcnet.TestProperties;
 import io.rpcnet.dev.DevAutoConfiguration;
 import io.rpcnet.security.SecurityProperties;
 
@@ -41,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class PermittingExpressionHandlerTests {
 
 	private static final CertificateCallers callers = CertificateCallers
-		.of(new SecurityProperties(null, true, Map.of("*", List.of("*")), Map.of()), null);
+		.of(TestProperties.bind(SecurityProperties.class, "rpcnet.security.identities[*]=*"), null);
 
 	private static Authentication developer;
 

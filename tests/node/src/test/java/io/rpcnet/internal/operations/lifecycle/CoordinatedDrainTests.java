@@ -17,6 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import io.rpcnet.TestProperties;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cluster.metadata.OwnNode;
 import io.rpcnet.internal.connection.control.DrainNotices;
@@ -61,7 +62,9 @@ class CoordinatedDrainTests {
 				new DrainedNode(node, new Server(), new DrainNotices(), new InFlightCalls(), (ready) -> {
 					this.told.add(ready ? "ready" : "not ready");
 					this.ready.set(ready);
-				}), new LifecycleProperties(Duration.ofSeconds(1), Duration.ofSeconds(1)), Duration.ofSeconds(30));
+				}), TestProperties.bind(LifecycleProperties.class, "rpcnet.lifecycle.drain-timeout=1s",
+						"rpcnet.lifecycle.stream-drain-timeout=1s"),
+				Duration.ofSeconds(30));
 	}
 
 	@BeforeEach
