@@ -376,6 +376,7 @@ public final class RpcContext {
 	 * @param mimeType the MIME type
 	 * @return whether it is reserved
 	 */
+	@Internal
 	public static boolean isReserved(String mimeType) {
 		return mimeType.startsWith("message/x.rsocket.") || mimeType.startsWith("message/x.rpcnet.");
 	}

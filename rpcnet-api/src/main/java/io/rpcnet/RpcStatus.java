@@ -81,6 +81,7 @@ public enum RpcStatus {
 	 * Return the code of the RSocket ERROR frame that carries this status.
 	 * @return the code, in RSocket's range for application errors
 	 */
+	@Internal
 	public int errorCode() {
 		return this.errorCode;
 	}
@@ -112,6 +113,7 @@ public enum RpcStatus {
 	 * @param errorCode the code of the ERROR frame
 	 * @return the status, never null
 	 */
+	@Internal
 	public static RpcStatus ofErrorCode(int errorCode) {
 		for (RpcStatus status : values()) {
 			if (status.errorCode == errorCode) {

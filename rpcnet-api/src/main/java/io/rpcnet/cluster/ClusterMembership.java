@@ -5,6 +5,8 @@ import java.util.function.Consumer;
 import org.springframework.context.SmartLifecycle;
 import reactor.core.publisher.Flux;
 
+import io.rpcnet.Internal;
+
 /**
  * The membership of this node in the cluster. It starts and stops with the application
  * context. Joining continues in the background: if no seed can be reached, the
@@ -44,10 +46,11 @@ public interface ClusterMembership {
 	 * the application context. Exceptions are logged.
 	 * @param listener the listener, which must not block
 	 */
+	@Internal
 	void addListener(Consumer<ClusterEvent> listener);
 
 	/**
-	 * Return the events of the cluster.
+	 * Return the events of the cluster. Subscribers must not block.
 	 * @return a stream that begins when it is subscribed to, on the membership thread
 	 */
 	default Flux<ClusterEvent> events() {

@@ -5,6 +5,8 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.Internal;
+
 /**
  * A member of the cluster, as described by the metadata that it publishes.
  *
@@ -78,6 +80,7 @@ public record Node(String id, String label, NodeRole role, NodeState state, @Nul
 	 * Return a builder that starts with the values of this node.
 	 * @return the builder
 	 */
+	@Internal
 	public Builder toBuilder() {
 		return new Builder(this.id, this.label).role(this.role)
 			.state(this.state)
@@ -118,6 +121,7 @@ public record Node(String id, String label, NodeRole role, NodeState state, @Nul
 	 * @param tags the tag values by name; every node matches an empty map
 	 * @return whether all tags match
 	 */
+	@Internal
 	public boolean hasTags(Map<String, String> tags) {
 		return tags.isEmpty() || this.tags.entrySet().containsAll(tags.entrySet());
 	}
@@ -127,6 +131,7 @@ public record Node(String id, String label, NodeRole role, NodeState state, @Nul
 	 * RPC address.
 	 * @return whether the node may be called
 	 */
+	@Internal
 	public boolean isCallable() {
 		return this.state == NodeState.UP && this.role != NodeRole.CLIENT && this.rpcAddress != null;
 	}

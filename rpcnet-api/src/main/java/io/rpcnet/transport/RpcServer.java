@@ -4,6 +4,8 @@ import java.net.InetSocketAddress;
 
 import org.springframework.context.SmartLifecycle;
 
+import io.rpcnet.Internal;
+
 /**
  * The RPC listener of this application. Starts and stops with the application context.
  *
@@ -29,6 +31,7 @@ public interface RpcServer {
 	 * @return {@code host:port}, never a wildcard; an IPv6 host is in brackets
 	 * @throws IllegalStateException if the listener is not running
 	 */
+	@Internal
 	String advertisedAddress();
 
 	/**
@@ -43,6 +46,7 @@ public interface RpcServer {
 	 * detect its loss.
 	 * @return whether part of a request has been received; false by default
 	 */
+	@Internal
 	default boolean isReceiving() {
 		return false;
 	}
