@@ -11,7 +11,7 @@ import io.rpcnet.client.RpcClient;
 
 /**
  * Calls its own service through a typed client. ReleasedModuleIT compiles this file against
- * an earlier release, so do not adapt it to later ones.
+ * the last release, so it can use only what that release has.
  */
 @SpringBootApplication
 @ImportRpcClients(types = ShopApplication.Prices.class)

@@ -38,7 +38,7 @@ class ReleasedApiIT {
 
 	@Test
 	void publicApiIsBinaryAndSourceCompatible() throws Exception {
-		List<JApiClass> compared = compare(jars(ReleasedSamples.build(ReleasedSamples.LATEST), MODULES),
+		List<JApiClass> compared = compare(jars(ReleasedSamples.build(), MODULES),
 				jars(CURRENT, MODULES));
 		assertThat(compared).extracting(JApiClass::getFullyQualifiedName)
 			.contains("io.rpcnet.RpcContext", "io.rpcnet.client.ImportRpcClients", "io.rpcnet.test.WithRpcCaller");

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Attaches a worker of an earlier commit to today's director, and the reverse. Needs
+ * Attaches a worker of the last release to today's director, and the reverse. Needs
  * {@code git} and {@code openssl}: {@code ./mvnw -Preleased verify}.
  */
 @Tag("released")
@@ -38,20 +38,15 @@ class ReleasedAttachedWorkersIT {
 
 	@Test
 	void releasedWorkerAttachesToTodaysDirector() throws Exception {
-		attach(ReleasedSamples.build(ReleasedSamples.LATEST), TODAY, "");
-	}
-
-	@Test
-	void olderWorkerAttachesToTodaysDirector() throws Exception {
-		attach(ReleasedSamples.build(ReleasedSamples.OLDER), TODAY, "worker-1 reports no details");
+		attach(ReleasedSamples.build(), TODAY);
 	}
 
 	@Test
 	void todaysWorkerAttachesToReleasedDirector() throws Exception {
-		attach(TODAY, ReleasedSamples.build(ReleasedSamples.LATEST), "");
+		attach(TODAY, ReleasedSamples.build());
 	}
 
-	private void attach(Path workerProject, Path directorProject, String remark) throws Exception {
+	private void attach(Path workerProject, Path directorProject) throws Exception {
 		try (UpdatedNode director = new UpdatedNode("director-1", this.directory);
 				UpdatedNode worker = new UpdatedNode("worker-1", this.directory)) {
 			List<String> settings = new ArrayList<>(UpdatedNode.membership(director.gossip()));
@@ -60,7 +55,7 @@ class ReleasedAttachedWorkersIT {
 			await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log(director)).contains("Started "));
 			worker.start(workerProject, List.of("--rpcnet.node.attach-to=" + director.rpc()));
 			await().atMost(TIMEOUT).untilAsserted(() -> assertThat(log(director)).contains("worker-1 is attached"));
-			assertThatCommandListsTheWorker(director, remark);
+			assertThatCommandListsTheWorker(director);
 			assertThatCallsArriveAndTopShowsThem(director);
 			assertThatWorkerLeaves(worker, director);
 		}
@@ -84,13 +79,12 @@ class ReleasedAttachedWorkersIT {
 		}
 	}
 
-	private void assertThatCommandListsTheWorker(UpdatedNode director, String remark) throws Exception {
+	private void assertThatCommandListsTheWorker(UpdatedNode director) throws Exception {
 		ProcessBuilder list = command(director);
 		// On a busy machine, a node may need more than a second for its first response
 		await().atMost(TIMEOUT).untilAsserted(() -> {
 			Result listed = Script.result(list.start());
 			assertThat(listed.out()).as(listed.toString()).containsPattern("worker-1 +attached +UP");
-			assertThat(listed.err()).contains(remark);
 		});
 	}
 

@@ -29,7 +29,7 @@ class ReleasedContractsIT {
 
 	@Test
 	void callerReachesThePlainNameAndReceivesABusinessError() throws Exception {
-		SampleJars.extractLibraries(ReleasedSamples.build(ReleasedSamples.LATEST), this.directory.resolve("old"));
+		SampleJars.extractLibraries(ReleasedSamples.build(), this.directory.resolve("old"));
 		SampleJars.extractLibraries(Path.of("../.."), this.directory.resolve("new"));
 		Path log = this.directory.resolve("server.log");
 		Process server = program("new", "serve").redirectOutput(log.toFile()).start();

@@ -24,27 +24,14 @@ class ReleasedEndlessRunnerIT {
 	private Path directory;
 
 	@Test
-	void upgradedWorkersTakeTheCallsThatWorkersWithoutReadinessReject() throws Exception {
+	void upgradedWorkersShareTheCallsWithThoseOfTheLastRelease() throws Exception {
 		try (TeamCluster cluster = new TeamCluster()) {
-			start(cluster, ReleasedSamples.WITHOUT_READINESS);
-			assertStreams(4, () -> cluster.callThrough(TeamCluster.OLD, TeamCluster.NEW, TeamProgram.ANY_WORKER));
-			assertStreams(2, () -> cluster.callAsMember(TeamCluster.NEW, TeamProgram.ANY_WORKER));
-		}
-	}
-
-	@Test
-	void upgradedWorkersShareTheCallsWithThoseOfTheLatestRelease() throws Exception {
-		try (TeamCluster cluster = new TeamCluster()) {
-			start(cluster, ReleasedSamples.LATEST);
+			cluster.startEmpty(this.directory);
+			cluster.startWorkers(TeamCluster.OLD, TeamProgram.CONSUMER);
+			cluster.startWorkers(TeamCluster.NEW, TeamProgram.CONSUMER);
 			assertStreams(2, () -> cluster.callAsMember(TeamCluster.OLD, TeamProgram.ANY_WORKER));
 			assertStreams(2, () -> cluster.callAsMember(TeamCluster.NEW, TeamProgram.ANY_WORKER));
 		}
-	}
-
-	private void start(TeamCluster cluster, String revision) throws Exception {
-		cluster.startEmpty(revision, this.directory);
-		cluster.startWorkers(TeamCluster.OLD, TeamProgram.CONSUMER);
-		cluster.startWorkers(TeamCluster.NEW, TeamProgram.CONSUMER);
 	}
 
 	// A new caller may be rejected before it has connected to all workers

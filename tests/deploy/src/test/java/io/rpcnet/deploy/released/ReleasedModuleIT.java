@@ -39,11 +39,10 @@ class ReleasedModuleIT {
 	private Path directory;
 
 	@Test
-	void classesOfOlderReleaseRunWithTheCombinedJar() throws Exception {
-		Path older = this.directory.resolve("older");
-		SampleJars.extractLibraries(ReleasedSamples.build(ReleasedSamples.OLDER), older);
-		Path classes = compile(older);
-		assertThatApplicationWorks(classes, older);
+	void classesOfTheLastReleaseRunWithTheCombinedJar() throws Exception {
+		Path released = libraries(ReleasedSamples.build(), "released");
+		Path classes = compile(released);
+		assertThatApplicationWorks(classes, released);
 		assertThatApplicationWorks(classes, currentLibraries());
 	}
 
@@ -55,13 +54,15 @@ class ReleasedModuleIT {
 	}
 
 	private Path currentLibraries() throws IOException {
-		Path project = Path.of("../..");
-		Path libraries = this.directory.resolve("current");
+		return libraries(Path.of("../.."), "current");
+	}
+
+	private Path libraries(Path project, String name) throws IOException {
+		Path libraries = this.directory.resolve(name);
 		SampleJars.extractLibraries(project, libraries);
-		Path plain = SampleJars.ofModule(project, AUTOCONFIGURE);
-		String combined = plain.getFileName().toString().replace(".jar", "-combined.jar");
-		Files.delete(libraries.resolve(plain.getFileName()));
-		Files.copy(plain.resolveSibling(combined), libraries.resolve(combined));
+		Path combined = SampleJars.combined(project);
+		Files.delete(libraries.resolve(SampleJars.ofModule(project, AUTOCONFIGURE).getFileName()));
+		Files.copy(combined, libraries.resolve(combined.getFileName()));
 		return libraries;
 	}
 

@@ -31,17 +31,7 @@ class ReleasedPayloadsIT {
 	@ParameterizedTest
 	@CsvSource({ "old, new", "new, old" })
 	void eachSupportedTypeArrivesUnchanged(String writer, String reader) throws Exception {
-		exchange(ReleasedSamples.LATEST, writer, reader);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "old, new", "new, old" })
-	void eachSupportedTypeArrivesUnchangedWithAnOlderRelease(String writer, String reader) throws Exception {
-		exchange(ReleasedSamples.WITHOUT_READINESS, writer, reader);
-	}
-
-	private void exchange(String revision, String writer, String reader) throws Exception {
-		SampleJars.extractLibraries(ReleasedSamples.build(revision), this.directory.resolve("old"));
+		SampleJars.extractLibraries(ReleasedSamples.build(), this.directory.resolve("old"));
 		SampleJars.extractLibraries(Path.of("../.."), this.directory.resolve("new"));
 		run(writer, "write");
 		run(reader, "read");

@@ -54,8 +54,7 @@ class ReleasedProgramsIT {
 	private void repackage(String role) throws Exception {
 		Path current = SampleJars.of(role);
 		Path target = Files.createDirectories(this.directory.resolve("sample-" + role + "/target"));
-		try (FileSystem released = FileSystems
-			.newFileSystem(SampleJars.in(ReleasedSamples.build(ReleasedSamples.LATEST), role));
+		try (FileSystem released = FileSystems.newFileSystem(SampleJars.in(ReleasedSamples.build(), role));
 				FileSystem copy = FileSystems
 					.newFileSystem(Files.copy(current, target.resolve(current.getFileName())))) {
 			FileSystemUtils.deleteRecursively(copy.getPath(CLASSES));

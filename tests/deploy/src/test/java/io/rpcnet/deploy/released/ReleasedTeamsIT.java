@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Business errors, baggage, the limits of a method and the peer identities of a contract,
- * with a node of the latest release in each position.
+ * with a node of the last release in each position.
  */
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -27,7 +27,7 @@ class ReleasedTeamsIT {
 
 	@BeforeAll
 	void start(@TempDir Path directory) throws Exception {
-		this.cluster.start(ReleasedSamples.LATEST, directory);
+		this.cluster.start(directory);
 	}
 
 	@AfterAll

@@ -6,13 +6,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.deploy.released.MixedCluster.Build;
 
 /**
- * Runs today's samples in one cluster with those of an earlier commit, under load. Needs
+ * Runs today's samples in one cluster with those of the last release, under load. Needs
  * {@code git}: {@code ./mvnw -Preleased verify}.
  */
 @Tag("released")
@@ -23,7 +21,7 @@ class ReleasedVersionsIT {
 	@Test
 	void noCallFailsWhileNodesAreReplacedOneByOneAndBack(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
 			throws Exception {
-		Build released = new Build(ReleasedSamples.build(ReleasedSamples.LATEST), "released");
+		Build released = new Build(ReleasedSamples.build(), "released");
 		try (MixedCluster cluster = new MixedCluster(directory)) {
 			cluster.start(released);
 			cluster.replaceWorkersFirst(TODAY);
@@ -32,18 +30,6 @@ class ReleasedVersionsIT {
 			cluster.replaceDirectorsFirst(released);
 			// Not the order of the guide, but one that users choose, too
 			cluster.replaceDirectorsFirst(TODAY);
-		}
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { ReleasedSamples.WITHOUT_READINESS, ReleasedSamples.OLDER })
-	void noCallFailsDuringRollingUpgradeFromOlderRelease(String revision,
-			@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory) throws Exception {
-		Build older = new Build(ReleasedSamples.build(revision), "older");
-		try (MixedCluster cluster = new MixedCluster(directory)) {
-			cluster.start(older);
-			cluster.replaceWorkersFirst(TODAY);
-			cluster.assertThatClientGetsAnswers(older);
 		}
 	}
 

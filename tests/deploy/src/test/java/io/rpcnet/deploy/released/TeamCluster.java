@@ -21,7 +21,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Runs {@link TeamProgram} as a director, a member and an attached worker, each with the
- * current library and with that of an earlier commit.
+ * current library and with that of the last release.
  */
 final class TeamCluster implements AutoCloseable {
 
@@ -44,17 +44,17 @@ final class TeamCluster implements AutoCloseable {
 	private List<String> membership;
 
 	/** Start only the director with the current library. */
-	void startEmpty(String revision, Path directory) throws Exception {
+	void startEmpty(Path directory) throws Exception {
 		this.directory = directory;
-		SampleJars.extractLibraries(ReleasedSamples.build(revision), this.directory.resolve(OLD));
+		SampleJars.extractLibraries(ReleasedSamples.build(), this.directory.resolve(OLD));
 		SampleJars.extractLibraries(Path.of("../.."), this.directory.resolve(NEW));
 		int seed = FreePorts.next();
 		this.membership = UpdatedNode.membership("127.0.0.1:" + seed);
 		startDirector(NEW, seed);
 	}
 
-	void start(String revision, Path directory) throws Exception {
-		startEmpty(revision, directory);
+	void start(Path directory) throws Exception {
+		startEmpty(directory);
 		startDirector(OLD, 0);
 		for (String version : List.of(NEW, OLD)) {
 			startWorkers(version, "worker");
@@ -73,11 +73,7 @@ final class TeamCluster implements AutoCloseable {
 	}
 
 	String callThrough(String caller, String director) throws Exception {
-		return callThrough(caller, director, ALL);
-	}
-
-	String callThrough(String caller, String director, String workers) throws Exception {
-		return call(caller, workers,
+		return call(caller, ALL,
 				List.of("--rpcnet.cluster.enabled=false", "--rpcnet.client.directors=" + this.directors.get(director)));
 	}
 

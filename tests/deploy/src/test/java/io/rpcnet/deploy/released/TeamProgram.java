@@ -27,8 +27,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.observability.RpcServerObservationContext;
 
 /**
- * A worker, a director or a caller that runs with the library of any version. An earlier
- * version ignores {@link RpcError}, because it lacks the class.
+ * A worker, a director or a caller that runs with the current or the released library.
  */
 public final class TeamProgram {
 

@@ -45,6 +45,15 @@ public final class SampleJars {
 	}
 
 	/**
+	 * Return the jar that contains the whole library.
+	 * @param project the directory in which the library was built
+	 */
+	public static Path combined(Path project) throws IOException {
+		Path plain = ofModule(project, "rpcnet-spring-boot-autoconfigure");
+		return plain.resolveSibling(plain.getFileName().toString().replace(".jar", "-combined.jar"));
+	}
+
+	/**
 	 * Return the main jar of any module.
 	 * @param project the directory in which the module was built
 	 */
