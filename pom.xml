@@ -153,7 +153,7 @@
 	spring-boot-micrometer-tracing-brave, micrometer-tracing-bridge-brave (tests)  baggage with the other tracer
 	archunit (tests)           the layer rules
 	blockhound (optional, tests)  an event loop that blocks fails its test, here and where users run it
-	japicmp (tests, profile released)  compares the public API with the released one
+	japicmp (tests, profile released)  compares the documented API with the released one
 	jaxb-api (tests, compiling only)  the annotations on japicmp's classes; javac warns without them
 	jazzer (tests, profile fuzz)  makes inputs by the code that they reach
 	json-schema-validator (tests)  the catalogue's schemas fit what the mapper writes, by another's reading
