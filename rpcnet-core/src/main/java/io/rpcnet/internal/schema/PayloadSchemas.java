@@ -66,19 +66,7 @@ public record PayloadSchemas(ContractDescription contract, JsonNode method) {
 	}
 
 	private @Nullable ObjectNode request(JsonNode value) {
-		if (value.isMissingNode()) {
-			return null;
-		}
-		ObjectNode document = document(value, PayloadSchemas::asAccepted);
-		// Released web UIs do not follow references to find the type of an argument
-		for (JsonNode argument : document.has("prefixItems") ? document.get("prefixItems") : List.of(document)) {
-			JsonNode definition = document.at(pointer(argument));
-			if (definition.has("enum") && definition.path("type").isString() && argument instanceof ObjectNode site) {
-				site.set("type", site.has("anyOf") ? site.arrayNode().add(definition.get("type")).add("null")
-						: definition.get("type"));
-			}
-		}
-		return document;
+		return value.isMissingNode() ? null : document(value, PayloadSchemas::asAccepted);
 	}
 
 	private ObjectNode document(JsonNode value, Consumer<ObjectNode> view) {

@@ -45,12 +45,6 @@ class PayloadSchemasTests {
 	}
 
 	@Test
-	void enumArgumentAlsoStatesItsTypeForReleasedClients() {
-		assertThat(schemas("move").arguments().at("/prefixItems/2"))
-			.isEqualTo(json("{'$ref': '#/$defs/Speed', 'type': 'string'}"));
-	}
-
-	@Test
 	void nullableObjectKeepsItsPropertiesAtTheRoot() {
 		assertThat(schemas("find").response().get("type")).isEqualTo(json("['object', 'null']"));
 		assertThat(schemas("find").response().get("properties").propertyNames()).containsExactly("x", "y");
