@@ -87,10 +87,8 @@ record DataArguments(Method method, Validator validator) {
 		if (type.kind() == Kind.OBJECT) {
 			return onlyName && type.field(parameter.name()) == null;
 		}
-		if (type.kind() == Kind.SEALED) {
-			return onlyName && !parameter.name().equals(new SealedType(type).discriminator());
-		}
-		return onlyName || type.isExact();
+		return type.kind() != Kind.SEALED
+				|| (onlyName && !parameter.name().equals(new SealedType(type).discriminator()));
 	}
 
 	private @Nullable Json byName(Json object, List<Parameter> parameters) {

@@ -25,7 +25,8 @@ public final class Schema {
 	/** A longer chain of references is a cycle. */
 	private static final int MAX_LAYERS = 20;
 
-	private final Document document;
+	/** The {@code $defs} of the document. */
+	private final Json definitions;
 
 	/** The schema where the type is used, followed by those that it refers to. */
 	private final List<Json> layers = new ArrayList<>();
@@ -33,8 +34,8 @@ public final class Schema {
 	/** The first reference among the layers, or an empty string. */
 	private final String reference;
 
-	private Schema(Document document, Json node) {
-		this.document = document;
+	private Schema(Json definitions, Json node) {
+		this.definitions = definitions;
 		String first = "";
 		for (Json layer = node; layer != null && this.layers.size() < MAX_LAYERS; layer = referredTo(layer)) {
 			this.layers.add(layer);
@@ -44,24 +45,13 @@ public final class Schema {
 	}
 
 	public static Schema of(Json document) {
-		return new Schema(new Document(document.at("$defs"), hasExactKeyword(document)), document);
-	}
-
-	private static boolean hasExactKeyword(Json node) {
-		String format = node.text("format");
-		boolean found = node.at("title") instanceof Json.Text || node.at("x-optional").isTrue()
-				|| format.startsWith("int") || format.equals("float") || format.equals("double")
-				|| format.equals("decimal");
-		for (Json part : (node instanceof Json.Items) ? node.items() : node.fields().values()) {
-			found = found || hasExactKeyword(part);
-		}
-		return found;
+		return new Schema(document.at("$defs"), document);
 	}
 
 	private @Nullable Json referredTo(Json layer) {
 		String target = layer.text("$ref");
 		if (target.startsWith(DEFINITIONS)) {
-			return this.document.definitions().at(target.substring(DEFINITIONS.length()));
+			return this.definitions.at(target.substring(DEFINITIONS.length()));
 		}
 		return isNullableChoice(layer) ? layer.items("anyOf").get(0) : null;
 	}
@@ -75,7 +65,7 @@ public final class Schema {
 	 * Return the schema of another part of the same document.
 	 */
 	Schema with(Json part) {
-		return new Schema(this.document, part);
+		return new Schema(this.definitions, part);
 	}
 
 	/**
@@ -105,14 +95,6 @@ public final class Schema {
 		// A reference always has a name, so that descriptions never have to expand it
 		boolean named = this.reference.startsWith(DEFINITIONS) && !this.reference.equals(DEFINITIONS);
 		return !title.isEmpty() ? title : named ? this.reference.substring(DEFINITIONS.length()) : this.reference;
-	}
-
-	/**
-	 * Return whether the schema is known to list all that the service accepts. Older
-	 * nodes describe only what they write, without aliases, for example.
-	 */
-	public boolean isExact() {
-		return this.document.exact();
 	}
 
 	public Kind kind() {
@@ -280,7 +262,7 @@ public final class Schema {
 	 */
 	public @Nullable Schema mapValue() {
 		Json values = keyword("additionalProperties");
-		boolean undescribed = keyword("properties").isNull() || (properties().isEmpty() && !isExact());
+		boolean undescribed = keyword("properties").isNull();
 		return (values instanceof Json.Fields || values.isTrue() || undescribed) ? with(values) : null;
 	}
 
@@ -294,10 +276,6 @@ public final class Schema {
 	public enum Kind {
 
 		ANY, STRING, INTEGER, NUMBER, BOOLEAN, LIST, OBJECT, SEALED
-
-	}
-
-	private record Document(Json definitions, boolean exact) {
 
 	}
 

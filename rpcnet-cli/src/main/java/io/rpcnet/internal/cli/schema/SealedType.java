@@ -1,7 +1,6 @@
 package io.rpcnet.internal.cli.schema;
 
 import java.util.List;
-import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,18 +17,7 @@ public record SealedType(Schema type) {
 	 * Return the name of the discriminator field, or an empty string.
 	 */
 	public String discriminator() {
-		String declared = this.type.keyword("discriminator").text("propertyName");
-		if (!declared.isEmpty()) {
-			return declared;
-		}
-		// Older nodes only give the field a constant value in each subtype
-		Schema first = this.type.with(this.type.keyword("oneOf").items().get(0));
-		for (Map.Entry<String, Json> property : first.properties().entrySet()) {
-			if (property.getValue().has("const")) {
-				return property.getKey();
-			}
-		}
-		return "";
+		return this.type.keyword("discriminator").text("propertyName");
 	}
 
 	public List<Schema> subtypes() {

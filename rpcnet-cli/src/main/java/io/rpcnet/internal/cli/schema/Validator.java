@@ -15,9 +15,6 @@ import io.rpcnet.internal.cli.schema.Schema.Kind;
  * Rejects values that a service would silently change or ignore. Required values and
  * validation constraints are left to the service, which reports them itself.
  * <p>
- * If a schema is not {@linkplain Schema#isExact() exact}, a value that it does not list
- * may still be correct, and only causes a warning.
- * <p>
  * The web UI has the same rules in {@code validation.js}. Both are tested with
  * {@code validation-cases.json}.
  */
@@ -49,7 +46,7 @@ public final class Validator {
 	public Schema validateField(Schema object, String name, String path) {
 		Schema field = object.field(name);
 		if (field == null && !this.allowUnknown) {
-			throw new InvalidValueException(unknownField(object, name, path) + "; --allow-unknown sends it anyway");
+			throw unknownField(object, name, path);
 		}
 		if (field != null && field.isComputed()) {
 			throw new InvalidValueException(
@@ -76,12 +73,12 @@ public final class Validator {
 		if (value.isNull()) {
 			// The service reads null as zero or false for a primitive
 			boolean primitive = kind == Kind.INTEGER || kind == Kind.NUMBER || kind == Kind.BOOLEAN;
-			if (primitive && type.isExact() && !type.isNullable()) {
+			if (primitive && !type.isNullable()) {
 				throw InvalidValueException.mismatch(value, type, path);
 			}
 		}
 		else if (!fits(value, type)) {
-			reject(type, Messages.mismatch(value, type, path), "");
+			throw InvalidValueException.mismatch(value, type, path);
 		}
 		else if (type.constants().isEmpty()) {
 			switch (kind) {
@@ -139,12 +136,10 @@ public final class Validator {
 	private void checkSealed(Json value, SealedType type, String path) {
 		Json name = value.at(type.discriminator());
 		Schema subtype = type.subtype(name);
-		if (subtype != null) {
-			checkObject(value.fields(), subtype, path, type.discriminator());
+		if (subtype == null) {
+			throw new InvalidValueException(type.problem(name, path));
 		}
-		else {
-			reject(type.type(), type.problem(name, path), "");
-		}
+		checkObject(value.fields(), subtype, path, type.discriminator());
 	}
 
 	private void checkObject(Map<String, Json> fields, Schema type, String path, String discriminator) {
@@ -156,7 +151,7 @@ public final class Validator {
 			}
 			Schema field = type.field(name);
 			if (field == null && !this.allowUnknown) {
-				reject(type, unknownField(type, name, path), "; --allow-unknown sends it anyway");
+				throw unknownField(type, name, path);
 			}
 			// Computed fields are permitted, so that a response can be sent back
 			if (field != null && !field.isComputed()) {
@@ -200,18 +195,12 @@ public final class Validator {
 		}
 	}
 
-	private static String unknownField(Schema type, String name, String path) {
+	private static InvalidValueException unknownField(Schema type, String name, String path) {
 		List<String> names = new ArrayList<>(type.properties().keySet());
 		names.removeIf((field) -> type.keyword("properties").at(field).at("readOnly").isTrue());
-		return "%s has no field %s; available fields: %s".formatted(path, Messages.quote(Json.of(name)),
-				names.isEmpty() ? "none" : Messages.list(names, Messages::shorten));
-	}
-
-	private void reject(Schema type, String problem, String fix) {
-		if (type.isExact()) {
-			throw new InvalidValueException(problem + fix);
-		}
-		warn(problem + "; sending it anyway, because the node's description may be incomplete");
+		return new InvalidValueException("%s has no field %s; available fields: %s; --allow-unknown sends it anyway"
+			.formatted(path, Messages.quote(Json.of(name)),
+					names.isEmpty() ? "none" : Messages.list(names, Messages::shorten)));
 	}
 
 }

@@ -2,9 +2,6 @@
 
 const MAX_EXAMPLE = { values: 500, depth: 12, length: 200 };
 const PATTERN_SAMPLES = ['text', 'a', 'A', '1', 'ab', 'AB', 'ABC', 'a-1', 'A-1', 'ABC-123', '123', '1234', '12345', ''];
-// Older nodes send no examples
-const FORMAT_SAMPLES = new Map([['date-time', '2026-01-31T09:30:00Z'], ['date', '2026-01-31'], ['duration', 'PT30S'], ['char', 'a'],
-	['uuid', '123e4567-e89b-12d3-a456-426614174000'], ['uri', 'urn:example']]);
 
 const base64 = (text) => btoa(Array.from(new TextEncoder().encode(text), (byte) => String.fromCharCode(byte)).join(''));
 
@@ -56,7 +53,7 @@ function arrayExample(type, nested) {
 
 function stringExample({ keywords, isBytes }) {
 	const constraints = listOf(keywords['x-constraints']).join(' ');
-	const sample = listOf(keywords.examples)[0] ?? FORMAT_SAMPLES.get(keywords.format);
+	const sample = listOf(keywords.examples)[0];
 	if (sample !== undefined) {
 		const year = constraints.includes('Past') ? '2000' : constraints.includes('Future') ? '2099' : '$&';
 		return String(sample).replace(/\b20\d\d/, year);

@@ -88,11 +88,6 @@ class Schema {
 		return [...parts].join();
 	}
 
-	// Older nodes send none of these keywords, and describe only what they write, without aliases, for example
-	get isExact() {
-		return /"title":"|"x-optional":true|"format":"(int|(float|double|decimal)")/.test(JSON.stringify(this.root));
-	}
-
 	get isBytes() {
 		return Boolean(this.keywords.contentEncoding);
 	}
@@ -114,10 +109,9 @@ class Schema {
 		return listOf(this.keywords.required);
 	}
 
-	// The name of the property that selects a subtype. Older nodes do not declare it
+	// The name of the property that selects a subtype
 	get discriminator() {
-		const first = this.part(listOf(this.keywords.oneOf)[0]);
-		return this.keywords.discriminator?.propertyName ?? [...first.properties].find(([, type]) => 'const' in type.keywords)?.[0];
+		return this.keywords.discriminator?.propertyName;
 	}
 
 	// The subtypes of a sealed type, by their value of the discriminator

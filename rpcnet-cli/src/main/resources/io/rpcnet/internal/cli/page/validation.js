@@ -12,11 +12,6 @@ function reject(path, problem) {
 	throw new InputError(`${path} ${problem}.`);
 }
 
-// Reports a value that its schema does not list. Older nodes may accept it nevertheless
-function mismatch(type, path, problem, warn) {
-	type.isExact ? reject(path, problem) : warn(`${path} ${problem}. It is sent anyway, because the node's description may be incomplete.`);
-}
-
 // 'warn' receives a message for each value that the service may read differently
 function validate(value, declared, path, warn, depth = 0) {
 	const type = declared.forValue(value);
@@ -24,13 +19,13 @@ function validate(value, declared, path, warn, depth = 0) {
 	if (value === null) {
 		// The service reads null as zero or false for a primitive
 		const primitive = ['integer', 'number', 'boolean'].includes(type.type);
-		primitive && !type.nullable && type.isExact && reject(path, `must be ${typeName(type)}, not null`);
+		primitive && !type.nullable && reject(path, `must be ${typeName(type)}, not null`);
 		return;
 	}
 	depth <= MAX_NESTING || reject(path, 'is nested too deeply');
 	const expected = expectation(value, type);
 	if (expected) {
-		mismatch(type, path, `must be ${expected}, not ${writeJson(value)}`, warn);
+		reject(path, `must be ${expected}, not ${writeJson(value)}`);
 	}
 	else if (type.constants.length === 0) {
 		validateContent(value, type, path, warn, nested);
@@ -62,11 +57,11 @@ function validateContent(value, type, path, warn, nested) {
 	const text = textOf(value).trim();
 	if (type.subtypes.size > 0) {
 		const subtype = type.subtypeOf(value);
-		subtype ? validateFields([...value].filter(([name]) => name !== type.discriminator), subtype, path, warn, nested)
-			: mismatch(type, `${path}.${type.discriminator}`, 'must be one of ' + [...type.subtypes.keys()].join(', '), warn);
+		subtype ? validateFields([...value].filter(([name]) => name !== type.discriminator), subtype, path, nested)
+			: reject(`${path}.${type.discriminator}`, 'must be one of ' + [...type.subtypes.keys()].join(', '));
 	}
 	else if (type.type === 'object') {
-		validateFields(value, type, path, warn, nested);
+		validateFields(value, type, path, nested);
 	}
 	else if (type.type === 'array') {
 		validateItems(value, type, path, warn, nested);
@@ -102,19 +97,16 @@ function validateItems(items, type, path, warn, nested) {
 	items.forEach((item, index) => nested(item, index < positions.length ? type.part(positions[index]) : type.item, `${path}[${index}]`));
 }
 
-function validateFields(fields, type, path, warn, nested) {
+function validateFields(fields, type, path, nested) {
 	const properties = type.properties;
-	const undescribed = !type.keywords.properties || (properties.size === 0 && !type.isExact);
-	const others = type.mapValue ?? (undescribed && type.part({}));
+	const others = type.mapValue ?? (!type.keywords.properties && type.part({}));
 	const seen = new Set();
 	for (const [name, value] of fields) {
 		const declared = type.findProperty(name);
 		const field = properties.get(declared) ?? others;
-		if (!field) {
-			mismatch(type, path, `has no field '${name}'. Its fields are: ${[...properties.keys()].join(', ')}`, warn);
-		}
+		field || reject(path, `has no field '${name}'. Its fields are: ${[...properties.keys()].join(', ')}`);
 		// Computed fields are permitted, so that a response can be sent back
-		else if (!field.keywords.readOnly) {
+		if (!field.keywords.readOnly) {
 			const identity = declared ?? validateKey(name, type.part(type.keywords.propertyNames), `The key '${name}' of ${path}`, nested);
 			seen.has(identity) && reject(path, `has '${identity}' in two spellings`);
 			seen.add(identity);

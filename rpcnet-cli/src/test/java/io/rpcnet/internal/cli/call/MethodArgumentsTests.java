@@ -16,8 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for {@link MethodArguments} and {@link DataArguments} with schemas that
- * {@code CallCommandTests} cannot get from its node: those of earlier versions and of
- * Kotlin.
+ * {@code CallCommandTests} cannot get from its node: such as those of Kotlin.
  */
 class MethodArgumentsTests {
 
@@ -39,7 +38,7 @@ class MethodArgumentsTests {
 			{"type": "string"}                             | null     | "null"
 			{"type": "string"}                             | dGU=     | "dGU="
 			{"type": "integer"}                            | 9007199254740993 | 9007199254740993
-			{"type": "integer"}                            | null     | null
+			{"type": ["integer", "null"]}                  | null     | null
 			{"type": "number"}                             | 0.12345678901234567890 | 0.12345678901234567890
 			{"type": ["boolean", "null"]}                  | null     | null
 			{"type": "string", "contentEncoding": "base64"} | tea     | "dGVh"
@@ -77,11 +76,11 @@ class MethodArgumentsTests {
 	}
 
 	@Test
-	void whenSchemaMayOmitAliasesThenUnknownNamesInJsonOnlyWarn() {
-		String data = "{\"count\":2,\"size\":\"XL\"}";
-		assertThat(new DataArguments(method(ORDER, "\"order\""), this.validator).read(data)).hasToString(data);
-		assertThat(this.warnings).satisfiesExactly((field) -> assertThat(field).contains("no field 'count'"),
-				(constant) -> assertThat(constant).contains("order.size must be one of S, L"));
+	void whenParameterIsAListOfStringsThenOtherItemsAreRejected() {
+		Method method = method("{\"type\": \"array\", \"items\": {\"type\": \"string\"}}", "\"tags\"");
+		assertThatRuntimeException()
+			.isThrownBy(() -> new DataArguments(method, this.validator).read("[\"a\", [\"b\"]]"))
+			.withMessageStartingWith("tags[1] must be string");
 	}
 
 	@Test
@@ -139,14 +138,6 @@ class MethodArgumentsTests {
 	void whenValueIsUntypedThenLongFractionWarns() {
 		read(method("{}", ""), "{\"a\":[0.1,0.12345678901234567890]}");
 		assertThat(this.warnings).singleElement().asString().contains("may round 0.12345678901234567890");
-	}
-
-	@Test
-	void findsTheDiscriminatorInSchemasOfEarlierVersions() {
-		Method method = method("""
-				{"oneOf": [{"$ref": "#/$defs/Cash"}], "$defs": {"Cash": {"type": "object", "required": ["kind"],
-				"properties": {"kind": {"const": "cash"}, "cents": {"type": "integer"}}}}}""", "");
-		assertThat(read(method, "cents=5", "kind=cash")).hasToString("{\"cents\":5,\"kind\":\"cash\"}");
 	}
 
 	@Test
