@@ -3,8 +3,6 @@ package io.rpcnet.test;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -65,7 +63,7 @@ final class ContractFile {
 
 	private static KnownContracts parse(byte[] content, String file) {
 		try {
-			return KnownContracts.parse(new String(content, encoding(content)));
+			return KnownContracts.parse(content);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalStateException(
@@ -73,15 +71,6 @@ final class ContractFile {
 						.formatted(file, ex.getMessage()),
 					ex);
 		}
-	}
-
-	// In UTF-16, the file begins with a byte-order mark or half of a brace
-	private static Charset encoding(byte[] content) {
-		if (content.length > 1 && (content[0] == 0 || content[0] == (byte) 0xFE)) {
-			return StandardCharsets.UTF_16BE;
-		}
-		boolean littleEndian = content.length > 1 && (content[1] == 0 || content[1] == (byte) 0xFE);
-		return littleEndian ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
 	}
 
 }

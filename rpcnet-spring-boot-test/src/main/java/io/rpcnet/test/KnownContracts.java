@@ -1,5 +1,6 @@
 package io.rpcnet.test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 import java.util.SortedMap;
@@ -36,15 +37,15 @@ record KnownContracts(String application, SortedMap<String, JsonNode> contracts)
 	}
 
 	/**
-	 * Read the text of a file.
+	 * Read the content of a file.
 	 * @throws IllegalArgumentException if it is not such a file, with the reason
 	 */
-	static KnownContracts parse(String text) {
-		Assert.isTrue(text.lines().noneMatch((line) -> line.startsWith("<<<<<<<")),
+	static KnownContracts parse(byte[] content) {
+		Assert.isTrue(
+				new String(content, StandardCharsets.UTF_8).lines().noneMatch((line) -> line.startsWith("<<<<<<<")),
 				"it has an unresolved merge conflict");
 		try {
-			// Some editors put a byte-order mark before the text
-			JsonNode root = READER.readTree(text.startsWith("\uFEFF") ? text.substring(1) : text);
+			JsonNode root = READER.readTree(content);
 			Assert.isTrue(root.path("application").isString() && root.path("contracts").isObject(),
 					"it must contain the fields 'application' and 'contracts'");
 			SortedMap<String, JsonNode> contracts = new TreeMap<>();

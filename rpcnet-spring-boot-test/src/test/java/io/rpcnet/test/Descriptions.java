@@ -1,5 +1,6 @@
 package io.rpcnet.test;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -36,7 +37,8 @@ final class Descriptions {
 	static ObjectNode of(Class<?> contract, Class<?> service) {
 		TreeMap<String, JsonNode> contracts = new TreeMap<>(
 				Map.of("Shop v1", SCHEMAS.describe(Contract.of(contract), service).json()));
-		return (ObjectNode) KnownContracts.parse(new KnownContracts("Shop", contracts).toText())
+		return (ObjectNode) KnownContracts
+			.parse(new KnownContracts("Shop", contracts).toText().getBytes(StandardCharsets.UTF_8))
 			.contracts()
 			.get("Shop v1");
 	}

@@ -1,5 +1,6 @@
 package io.rpcnet.test;
 
+import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +11,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.core.io.ClassPathResource;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,25 +61,48 @@ class KnownContractsTests {
 		return new KnownContracts("com.example.ShopApplication", contracts);
 	}
 
-	@Test
-	void editorsMayChangeLineEndsAndAddAByteOrderMark() {
-		assertThat(KnownContracts.parse("\uFEFF" + TEXT.replace("\n", "\r\n"))).isEqualTo(contracts());
+	@ParameterizedTest
+	@ValueSource(strings = { "format-1", "format-2" })
+	void fileOfAnEarlierVersionIsReadWithoutLoss(String format) throws IOException {
+		ClassPathResource file = new ClassPathResource(format + "/rpcnet-contracts.json");
+		assertThat(KnownContracts.parse(file.getContentAsByteArray()).toText())
+			.isEqualTo(file.getContentAsString(StandardCharsets.UTF_8));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE" })
+	void editorsMayChangeLineEndsAndEncodingAndAddAByteOrderMark(String encoding) throws IOException {
+		String text = TEXT.replace("aisle", "all\u00e9e");
+		String saved = text.replace("\n", "\r\n");
+		assertThat(KnownContracts.parse(saved.getBytes(encoding)).toText()).isEqualTo(text);
+		assertThat(KnownContracts.parse(("\uFEFF" + saved).getBytes(encoding)).toText()).isEqualTo(text);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "aisle", "Shelf", "Shop" })
+	void whenFileIsNotUnicodeThenSaysWhy(String name) throws IOException {
+		byte[] content = TEXT.replace(name, "all\u00e9e").getBytes("windows-1252");
+		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse(content))
+			.withMessageContaining("Invalid UTF-8");
 	}
 
 	@Test
 	void whenFileIsNoneThenSaysWhy() {
-		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("{\n<<<<<<< HEAD"))
+		assertThatIllegalArgumentException().isThrownBy(() -> parse("{\n<<<<<<< HEAD"))
 			.withMessage("it has an unresolved merge conflict");
-		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("{\n,"))
+		assertThatIllegalArgumentException().isThrownBy(() -> parse("{\n,"))
 			.withMessageStartingWith("it is not valid JSON in line 2");
-		assertThatIllegalArgumentException().isThrownBy(() -> KnownContracts.parse("[]"))
+		assertThatIllegalArgumentException().isThrownBy(() -> parse("[]"))
 			.withMessageContaining("'application' and 'contracts'");
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> KnownContracts.parse("{\"application\": \"a\", \"contracts\": {\"b v1\": 3}}"))
+			.isThrownBy(() -> parse("{\"application\": \"a\", \"contracts\": {\"b v1\": 3}}"))
 			.withMessageContaining("'b v1' must contain the field 'methods'");
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> KnownContracts.parse(TEXT.replace("\"format\": 2", "\"format\": 3")))
+		assertThatIllegalArgumentException().isThrownBy(() -> parse(TEXT.replace("\"format\": 2", "\"format\": 3")))
 			.withMessage("a newer version of RpcNet wrote 'shop.Stock v1'");
+	}
+
+	private static KnownContracts parse(String text) {
+		return KnownContracts.parse(text.getBytes(StandardCharsets.UTF_8));
 	}
 
 	@Test

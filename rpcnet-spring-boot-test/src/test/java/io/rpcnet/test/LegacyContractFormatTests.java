@@ -1,7 +1,6 @@
 package io.rpcnet.test;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
@@ -17,14 +16,13 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LegacyContractFormat}, with a file that a released version wrote.
+ * Tests for {@link LegacyContractFormat}, with a file that commit 9200900a wrote.
  */
 class LegacyContractFormatTests {
 
 	private static JsonNode released() throws IOException {
-		String text = new ClassPathResource("format-1/rpcnet-contracts.json")
-			.getContentAsString(StandardCharsets.UTF_8);
-		return KnownContracts.parse(text).contracts().get("Warehouse v1");
+		byte[] content = new ClassPathResource("format-1/rpcnet-contracts.json").getContentAsByteArray();
+		return KnownContracts.parse(content).contracts().get("Warehouse v1");
 	}
 
 	@Test

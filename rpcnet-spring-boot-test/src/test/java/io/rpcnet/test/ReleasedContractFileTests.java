@@ -1,7 +1,6 @@
 package io.rpcnet.test;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 
 import org.junit.jupiter.api.Test;
 import org.springframework.core.io.ClassPathResource;
@@ -9,7 +8,8 @@ import org.springframework.core.io.ClassPathResource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for a contract file of format 2 that a released version wrote.
+ * Tests for a contract file of format 2 that commit d319dc4b wrote, and that must never
+ * change.
  */
 class ReleasedContractFileTests {
 
@@ -34,9 +34,8 @@ class ReleasedContractFileTests {
 	}
 
 	private static ContractComparison.Result compare(Class<?> contract) throws IOException {
-		String text = new ClassPathResource("format-2/rpcnet-contracts.json")
-			.getContentAsString(StandardCharsets.UTF_8);
-		return Descriptions.compare(KnownContracts.parse(text).contracts().get(contract.getSimpleName() + " v1"),
+		byte[] content = new ClassPathResource("format-2/rpcnet-contracts.json").getContentAsByteArray();
+		return Descriptions.compare(KnownContracts.parse(content).contracts().get(contract.getSimpleName() + " v1"),
 				Descriptions.of(contract));
 	}
 
