@@ -69,6 +69,11 @@
 			<artifactId>jackson-dataformat-cbor</artifactId>
 		</dependency>
 		<dependency>
+			<!-- For its UnicodeReader. Spring Boot's starter also depends on it. -->
+			<groupId>org.yaml</groupId>
+			<artifactId>snakeyaml</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>io.projectreactor.tools</groupId>
 			<artifactId>blockhound</artifactId>
 			<optional>true</optional>

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.credentials;
 
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -33,6 +34,9 @@ public record TokenFile(Path path) implements RpcTokenProvider {
 		}
 		catch (NoSuchFileException ex) {
 			throw new IOException("'%s' does not exist".formatted(this.path), ex);
+		}
+		catch (CharacterCodingException ex) {
+			throw new IOException("'%s' is not UTF-8 text: save it as UTF-8".formatted(this.path), ex);
 		}
 	}
 

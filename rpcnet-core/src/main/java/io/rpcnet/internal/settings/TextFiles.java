@@ -1,9 +1,14 @@
 package io.rpcnet.internal.settings;
 
-import java.nio.charset.StandardCharsets;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+
+import org.springframework.util.FileCopyUtils;
+import org.yaml.snakeyaml.reader.UnicodeReader;
 
 /**
- * Decodes text files, whichever editor or shell has written them.
+ * Decodes the text files that properties name.
  */
 public final class TextFiles {
 
@@ -11,15 +16,20 @@ public final class TextFiles {
 	}
 
 	/**
-	 * Decode a file as UTF-16 if it begins with such a byte order mark, as PowerShell
-	 * writes it, and as UTF-8 otherwise.
+	 * Decode a file in UTF-8, or in UTF-16 with a byte-order mark, as PowerShell writes
+	 * it.
 	 * @param content the bytes of the file
-	 * @return the text without the byte order mark
+	 * @return the text without the byte-order mark
+	 * @throws CharacterCodingException if the file has another encoding
 	 */
-	public static String decode(byte[] content) {
-		int mark = (content.length < 2) ? 0 : (content[0] & 0xFF) << Byte.SIZE | (content[1] & 0xFF);
-		return (mark == 0xFEFF || mark == 0xFFFE) ? new String(content, StandardCharsets.UTF_16)
-				: new String(content, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+	public static String decode(byte[] content) throws IOException {
+		String text = FileCopyUtils.copyToString(new UnicodeReader(new ByteArrayInputStream(content)));
+		// UTF-32, and UTF-16 without a mark, decode without an error, but to NUL
+		// characters
+		if (text.indexOf(0) >= 0) {
+			throw new CharacterCodingException();
+		}
+		return text;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.rpcnet.internal.tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
+import java.nio.charset.CharacterCodingException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -44,7 +45,7 @@ final class SerialNumbers {
 
 	private long bytesLeft = MAX_FILE_SIZE.toBytes();
 
-	private @Nullable FailureAnalyzedException invalidLine;
+	private @Nullable FailureAnalyzedException skipped;
 
 	/**
 	 * Start with the serial numbers that are not in a file.
@@ -64,23 +65,34 @@ final class SerialNumbers {
 	}
 
 	/**
-	 * Add the serial numbers of a file, which has one a line. Other lines are skipped,
-	 * and reported by {@link #invalidLine()}.
+	 * Add the serial numbers of a file, which has one a line. Other lines, and a file
+	 * that cannot be decoded, are skipped and reported by {@link #skipped()}.
 	 * @param name the name of the file for messages
 	 * @throws IOException if the file cannot be read
 	 * @throws FailureAnalyzedException if the files are too large
 	 */
 	void add(String name, Resource file) throws IOException {
+		try {
+			// Concatenated files also have byte-order marks in the middle
+			addLines(name, TextFiles.decode(read(file)).replace("\ufeff", ""));
+		}
+		catch (CharacterCodingException ex) {
+			this.skipped = unusable("'%s' is not UTF-8 text, so none of its lines can be read.".formatted(name),
+					"Save it as UTF-8.");
+		}
+	}
+
+	private void addLines(String name, String text) {
 		int number = 0;
-		for (String line : text(file).lines().toList()) {
+		for (String line : text.lines().toList()) {
 			number++;
 			if (!line.isBlank() && !line.strip().startsWith("#")) {
 				BigInteger serial = parse(line);
 				if (serial != null) {
 					this.numbers.add(serial);
 				}
-				else if (this.invalidLine == null) {
-					this.invalidLine = unusable("line %d of '%s' is not a serial number.".formatted(number, name),
+				else if (this.skipped == null) {
+					this.skipped = unusable("line %d of '%s' is not a serial number.".formatted(number, name),
 							"Write one serial number per line, in hexadecimal, as 'openssl x509 -noout "
 									+ "-serial' prints them. A comment must be on a separate line that starts with "
 									+ "'#'.");
@@ -89,7 +101,7 @@ final class SerialNumbers {
 		}
 	}
 
-	private String text(Resource file) throws IOException {
+	private byte[] read(Resource file) throws IOException {
 		byte[] content;
 		try (InputStream in = file.getInputStream()) {
 			content = in.readNBytes((int) this.bytesLeft + 1);
@@ -100,8 +112,7 @@ final class SerialNumbers {
 					"Remove expired certificates, which are rejected anyway. If too many revoked "
 							+ "certificates remain, replace the certificate authority (CA) that issued them.");
 		}
-		// Concatenated files also have byte order marks in the middle
-		return TextFiles.decode(content).replace("\ufeff", "");
+		return content;
 	}
 
 	/**
@@ -113,10 +124,11 @@ final class SerialNumbers {
 	}
 
 	/**
-	 * Return the failure for the first line that is not a serial number, or null.
+	 * Return the failure for a file that cannot be decoded, or else for the first line
+	 * that is not a serial number, or null.
 	 */
-	@Nullable FailureAnalyzedException invalidLine() {
-		return this.invalidLine;
+	@Nullable FailureAnalyzedException skipped() {
+		return this.skipped;
 	}
 
 	Set<BigInteger> all() {

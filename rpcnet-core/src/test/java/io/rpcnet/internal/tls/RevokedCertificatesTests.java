@@ -4,6 +4,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -154,6 +156,40 @@ class RevokedCertificatesTests {
 		SerialNumbers numbers = new SerialNumbers(List.of());
 		numbers.add("revoked", new FileSystemResource(file));
 		assertThat(numbers.all()).containsExactly(new BigInteger("5f0c", 16));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "windows-1252, # M\u00fcller", "UTF-16LE, # stolen", "UTF-16BE, # stolen", "UTF-32LE, \ufeff# stolen",
+			"UTF-32BE, \ufeff# stolen" })
+	void whenFileHasAnotherEncodingThenStartupFails(String charset, String comment) throws Exception {
+		Path file = Files.write(this.folder.resolve("revoked"), (comment + "\r\n5f0c").getBytes(charset));
+		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> read(file)).satisfies((failure) -> {
+			assertThat(failure.analysis().getDescription()).contains(file.toUri() + "' is not UTF-8");
+			assertThat(failure.analysis().getAction()).isEqualTo("Save it as UTF-8.");
+		});
+	}
+
+	@Test
+	void fileThatCannotBeDecodedNeitherBlocksOtherFilesNorUndoesARevocation(CapturedOutput output) throws Exception {
+		Path other = Files.createFile(this.folder.resolve("other"));
+		Path file = write("5f0c\n");
+		RevokedCertificates revoked = read(file, other);
+		Files.writeString(file, "# M\u00fcller\n", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
+		Files.writeString(other, "5f0d\n");
+		assertThat(revoked.refresh()).isTrue();
+		assertThat(output).contains("Revoked certificates: 2").doesNotContain("no longer revoked");
+	}
+
+	@Test
+	void whenShellAppendsInAnotherEncodingThenEachChangeIsAWarning(CapturedOutput output) throws Exception {
+		Path file = write("5f0c\n");
+		RevokedCertificates revoked = read(file);
+		for (String serial : List.of("5f0d", "5f0e")) {
+			Files.writeString(file, serial + "\r\n", StandardCharsets.UTF_16LE, StandardOpenOption.APPEND);
+			assertThat(revoked.refresh()).isFalse();
+		}
+		assertThat(output.getAll().lines()).filteredOn((line) -> line.contains(file.toUri() + "' is not UTF-8"))
+			.hasSize(2);
 	}
 
 	private Path write(String text) throws Exception {
