@@ -30,10 +30,6 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 
 	static final String TRUST_STORE = "truststore";
 
-	private static final String CERTIFICATE = "CERTIFICATE";
-
-	private static final String KEY = "PRIVATE KEY";
-
 	/**
 	 * Return the files of a key store or trust store as a string for messages.
 	 * @param store {@code keystore} or {@code truststore}
@@ -55,9 +51,9 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 	 */
 	List<BundleProblem> problems(String bundle) {
 		return Stream
-			.of(check(pem(bundle, KEY_STORE) + ".certificate", (file) -> ofPem(file, CERTIFICATE)),
-					check(pem(bundle, KEY_STORE) + ".private-key", (file) -> ofPem(file, KEY)),
-					check(pem(bundle, TRUST_STORE) + ".certificate", (file) -> ofPem(file, CERTIFICATE)),
+			.of(check(pem(bundle, KEY_STORE) + ".certificate", BundleFiles::ofCertificates),
+					check(pem(bundle, KEY_STORE) + ".private-key", this::ofPrivateKey),
+					check(pem(bundle, TRUST_STORE) + ".certificate", BundleFiles::ofCertificates),
 					check(jks(bundle, KEY_STORE) + ".location", (file) -> ofStore(file, bundle, KEY_STORE)),
 					check(jks(bundle, TRUST_STORE) + ".location", (file) -> ofStore(file, bundle, TRUST_STORE)))
 			.filter(Objects::nonNull)
@@ -91,25 +87,26 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 		}
 	}
 
-	private @Nullable BundleProblem ofPem(KeyFile file, String label) {
-		KeyFileForm form = KeyFileForm.of(file.content(), label);
-		return switch (form) {
-			case PEM -> file.key().endsWith("keystore.certificate") ? ofChain(file) : null;
-			case ENCRYPTED_KEY -> ofEncryptedKey(file);
-			case OTHER ->
-				new BundleProblem("'%s' is %s, which does not contain '-----BEGIN %s-----'.".formatted(file.key(),
-						file.name(), label), "Set '%s' to a file that contains this line.".formatted(file.key()));
-			default -> new BundleProblem("'%s' is %s, which is %s, not PEM.".formatted(file.key(), file.name(), form),
-					"Convert it: " + convert(file, form));
-		};
+	private static @Nullable BundleProblem ofCertificates(KeyFile file) {
+		try {
+			List<X509Certificate> certificates = PemContent.of(file.text()).getCertificates();
+			return file.key().endsWith("keystore.certificate") ? ofChain(file, certificates) : null;
+		}
+		catch (RuntimeException ex) {
+			return notPem(file, "CERTIFICATE");
+		}
 	}
 
-	private static String convert(KeyFile file, KeyFileForm form) {
-		return "run '%s', and set '%s' to the new file.".formatted(form.command(file.path()), file.key());
+	private static BundleProblem notPem(KeyFile file, String label) {
+		return new BundleProblem(
+				"'%s' is %s, which is not PEM text in UTF-8 with a valid '-----BEGIN %s-----' section."
+					.formatted(file.key(), file.name(), label),
+				("Set '%s' to such a file. Save UTF-16 as UTF-8, and use openssl to convert DER, PKCS #7, PKCS #12, "
+						+ "or an encrypted key that is not PKCS #8.")
+					.formatted(file.key()));
 	}
 
-	private static @Nullable BundleProblem ofChain(KeyFile file) {
-		List<X509Certificate> chain = PemContent.of(file.text()).getCertificates();
+	private static @Nullable BundleProblem ofChain(KeyFile file, List<X509Certificate> chain) {
 		boolean ordered = IntStream.range(1, chain.size())
 			.allMatch((i) -> chain.get(i - 1).getIssuerX500Principal().equals(chain.get(i).getSubjectX500Principal()));
 		return ordered ? null
@@ -122,56 +119,54 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 								+ "issuer, and so on. Remove all other certificates.");
 	}
 
-	private @Nullable BundleProblem ofEncryptedKey(KeyFile file) {
+	private @Nullable BundleProblem ofPrivateKey(KeyFile file) {
 		String key = file.key() + "-password";
 		String password = setting(key);
-		String action = "Set '%s' to the password of the key, or %s".formatted(key,
-				convert(file, KeyFileForm.ENCRYPTED_KEY));
-		if (password == null) {
-			return new BundleProblem("'%s' is %s, which is %s, but '%s' is not set.".formatted(file.key(), file.name(),
-					KeyFileForm.ENCRYPTED_KEY, key), action);
-		}
 		try {
 			PemContent.of(file.text()).getPrivateKey(password);
 			return null;
 		}
 		catch (RuntimeException ex) {
-			return new BundleProblem("'%s' is not the password of %s.".formatted(key, file.name()), action);
+			if (!file.text().contains("ENCRYPTED PRIVATE KEY")) {
+				return notPem(file, "PRIVATE KEY");
+			}
+			String problem = (password != null) ? "'%s' is not the password of %s.".formatted(key, file.name())
+					: "'%s' is %s, which is an encrypted private key, but '%s' is not set.".formatted(file.key(),
+							file.name(), key);
+			return new BundleProblem(problem, "Set '%s' to the password of the key.".formatted(key));
 		}
 	}
 
 	private @Nullable BundleProblem ofStore(KeyFile file, String bundle, String store) {
-		KeyFileForm form = KeyFileForm.of(file.content(), CERTIFICATE);
-		if (form == KeyFileForm.PKCS_12 || form == KeyFileForm.JKS) {
-			return ofPassword(file, bundle, store);
-		}
-		String command = store.equals(TRUST_STORE)
-				? "keytool -importcert -alias ca -file %s -storetype pkcs12 -keystore %s.p12"
-				: "openssl pkcs12 -export -in %s -out %s.p12";
-		return new BundleProblem("'%s' is %s, which is %s, not a key store.".formatted(file.key(), file.name(), form),
-				"Define the bundle under '%s' if it is PEM, or create a key store with '%s'."
-					.formatted(pem(bundle, store), command.formatted(file.path(), file.path())));
-	}
-
-	private @Nullable BundleProblem ofPassword(KeyFile file, String bundle, String store) {
 		String key = jks(bundle, store) + ".password";
 		String password = setting(key);
-		if (password == null) {
-			return new BundleProblem("'%s' is not set, but %s is password-protected.".formatted(key, file.name()),
-					"Set '%s'.".formatted(key));
-		}
 		try {
 			String type = setting(jks(bundle, store) + ".type");
 			KeyStore opened = KeyStore.getInstance((type != null) ? type : KeyStore.getDefaultType());
-			opened.load(new ByteArrayInputStream(file.content()), password.toCharArray());
-			return ofKeyPassword(file, bundle, opened, password);
+			opened.load(new ByteArrayInputStream(file.content()), (password != null) ? password.toCharArray() : null);
+			return (password != null) ? ofKeyPassword(file, bundle, opened, password)
+					: new BundleProblem("'%s' is not set, but %s is password-protected.".formatted(key, file.name()),
+							"Set '%s'.".formatted(key));
 		}
-		catch (IOException | GeneralSecurityException ex) {
+		catch (IOException ex) {
 			return (ex.getCause() instanceof UnrecoverableKeyException)
 					? new BundleProblem("'%s' is not the password of %s.".formatted(key, file.name()),
 							"Set it to the password that 'keytool -list -keystore %s' accepts.".formatted(file.path()))
-					: null;
+					: notAStore(file, bundle, store);
 		}
+		catch (GeneralSecurityException ex) {
+			// The exception of the bundle names the unsupported type or algorithm
+			return null;
+		}
+	}
+
+	private static BundleProblem notAStore(KeyFile file, String bundle, String store) {
+		String command = store.equals(TRUST_STORE)
+				? "keytool -importcert -alias ca -file %s -storetype pkcs12 -keystore %s.p12"
+				: "openssl pkcs12 -export -in %s -out %s.p12";
+		return new BundleProblem("'%s' is %s, which is not a valid key store.".formatted(file.key(), file.name()),
+				"Define the bundle under '%s' if it is PEM, or create a key store with '%s'."
+					.formatted(pem(bundle, store), command.formatted(file.path(), file.path())));
 	}
 
 	private @Nullable BundleProblem ofKeyPassword(KeyFile file, String bundle, KeyStore store, String password)

@@ -13,8 +13,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.netty.handler.ssl.ClientAuth;
@@ -27,7 +25,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -44,7 +41,6 @@ import io.rpcnet.TestCertificates;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests for the messages about SSL bundles that cannot be used.
@@ -211,30 +207,40 @@ class UnusableBundleTests {
 	}
 
 	@Test
-	void pemInPlaceOfAStore() {
-		assertThat(failure(null, "jks.node.truststore.location=" + this.trusted)).hasMessageContainingAll(
-				"'spring.ssl.bundle.jks.node.truststore.location'", "PEM", this.trusted.toString());
+	void otherFileInPlaceOfAStore() throws Exception {
+		Path der = Files.write(this.folder.resolve("ca.cer"), node.getCertificate().getEncoded());
+		for (Path file : List.of(this.trusted, der, write("empty", ""))) {
+			FailureAnalyzedException failure = failure(null, "jks.node.truststore.location=" + file);
+			assertThat(failure).hasMessageContainingAll("'spring.ssl.bundle.jks.node.truststore.location'",
+					"not a valid key store", file.toString());
+			assertThat(failure.analysis().getAction()).contains("'spring.ssl.bundle.pem.node.truststore' if it is PEM");
+		}
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "UTF_16", "DER_CERTIFICATE", "DER_PKCS_7", "DER_KEY" })
-	void commandOfTheMessageMakesPemOfAFile(KeyFileForm form) throws Exception {
-		boolean ofKey = form == KeyFileForm.DER_KEY;
-		Path file = Files.write(this.folder.resolve("saved.bin"), save(form));
-		FailureAnalyzedException failure = failure(null, ofKey ? pem(this.certificate, file) : pem(file, this.key));
-		assertThat(failure).hasMessageContainingAll(file.toString(), form.toString(), "not PEM");
-		assumeThat(Path.of("/usr/bin/openssl")).exists();
-		run(command(failure));
-		Path made = this.folder.resolve("saved-new.pem");
-		assertThat(failure(ClientAuth.NONE, ofKey ? pem(this.certificate, made) : pem(made, this.key))).isNull();
+	@ValueSource(strings = { "UTF-16", "DER", "PKCS7", "PKCS12", "JKS" })
+	void certificateThatIsNotPem(String format) throws Exception {
+		Files.write(this.certificate, switch (format) {
+			case "UTF-16" -> node.getCertificatePEM().getBytes(StandardCharsets.UTF_16);
+			case "DER" -> node.getCertificate().getEncoded();
+			case "PKCS7" -> CertificateFactory.getInstance("X.509")
+				.generateCertPath(node.getCertificatePathList())
+				.getEncoded(format);
+			default -> Files.readAllBytes(store("node.store", format, true));
+		});
+		assertNotPem(this.certificate);
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "PKCS12, PKCS_12", "JKS, JKS" })
-	void storeInPlaceOfPem(String type, KeyFileForm form) throws Exception {
-		Path store = store("node.store", type, true);
-		assertThat(failure(null, pem(store, this.key))).hasMessageContainingAll(store.toString(), form.toString(),
-				"not PEM");
+	@Test
+	void keyThatIsNotPem() throws IOException {
+		Files.write(this.key, node.getKeyPair().getPrivate().getEncoded());
+		assertNotPem(this.key);
+	}
+
+	private void assertNotPem(Path file) {
+		FailureAnalyzedException failure = failure(null, pem());
+		assertThat(failure).hasMessageContaining(file + ", which is not PEM text in UTF-8");
+		assertThat(failure.analysis().getAction()).contains("Save UTF-16 as UTF-8", "convert DER, PKCS #7, PKCS #12");
 	}
 
 	@Test
@@ -307,28 +313,6 @@ class UnusableBundleTests {
 			store.store(out, PASSWORD.toCharArray());
 		}
 		return file;
-	}
-
-	private static byte[] save(KeyFileForm form) throws Exception {
-		return switch (form) {
-			case UTF_16 -> node.getCertificatePEM().getBytes(StandardCharsets.UTF_16);
-			case DER_CERTIFICATE -> node.getCertificate().getEncoded();
-			case DER_PKCS_7 -> CertificateFactory.getInstance("X.509")
-				.generateCertPath(node.getCertificatePathList())
-				.getEncoded("PKCS7");
-			default -> node.getKeyPair().getPrivate().getEncoded();
-		};
-	}
-
-	private static String command(FailureAnalyzedException failure) {
-		Matcher command = Pattern.compile("run '(.+?)', and").matcher(failure.analysis().getAction());
-		assertThat(command.find()).isTrue();
-		return command.group(1);
-	}
-
-	private static void run(String command) throws Exception {
-		Process process = new ProcessBuilder("sh", "-c", command).inheritIO().start();
-		assertThat(process.waitFor()).as(command).isZero();
 	}
 
 	private static @Nullable FailureAnalyzedException failure(@Nullable ClientAuth clientAuth, String... settings) {
