@@ -35,6 +35,10 @@
 			<artifactId>spring-security-oauth2-resource-server</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>org.yaml</groupId>
+			<artifactId>snakeyaml</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>io.rpcnet</groupId>
 			<artifactId>rpcnet-spring-boot-test</artifactId>
 			<scope>test</scope>

@@ -35,9 +35,9 @@ import io.rpcnet.sample.director.text.Submission;
  * output and everything else on standard error.
  * <p>
  * Options: {@code --directors=N} and {@code --workers=N} are waited for;
- * {@code --encoding=NAME} is that of files without a byte-order mark, UTF-8 by default;
- * {@code --json} prints JSON instead of tables; {@code --terminal} draws progress in
- * place.
+ * {@code --encoding=NAME} is that of all files, by default UTF-8, or UTF-16 with a
+ * byte-order mark; {@code --json} prints JSON instead of tables; {@code --terminal} draws
+ * progress in place.
  * <p>
  * The client submits a file again if the director fails during the analysis.
  */
@@ -103,10 +103,13 @@ class AnalyzerClient implements ApplicationRunner, ExitCodeGenerator {
 	}
 
 	private Charset encoding(String name) {
-		if (!Charset.isSupported(name)) {
-			throw new IllegalArgumentException("Java does not support the encoding '" + name + "'");
+		try {
+			return Charset.forName(name);
 		}
-		return Charset.forName(name);
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("Java does not support the encoding '" + name
+					+ "'; examples are windows-1252, ISO-8859-15, UTF-16LE and Shift_JIS", ex);
+		}
 	}
 
 	private void awaitCluster(int directors, int workers) throws InterruptedException {

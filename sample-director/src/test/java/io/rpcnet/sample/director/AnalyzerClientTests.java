@@ -4,6 +4,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -27,6 +28,13 @@ class AnalyzerClientTests {
 	void whenAFileCannotBeReadThenTheClientFails(@Autowired AnalyzerClient client, CapturedOutput output) {
 		assertThat(client.getExitCode()).isEqualTo(1);
 		assertThat(output.getErr()).contains("demo: '.' is not a file that can be read");
+	}
+
+	@Test
+	void unknownEncodingIsRejectedWithExamples(@Autowired AnalyzerClient client, CapturedOutput output)
+			throws Exception {
+		client.run(new DefaultApplicationArguments("--encoding=ansi"));
+		assertThat(output.getErr()).contains("demo: Java does not support the encoding 'ansi'", "windows-1252");
 	}
 
 }

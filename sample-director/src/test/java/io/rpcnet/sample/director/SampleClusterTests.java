@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.DefaultApplicationArguments;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -50,8 +51,9 @@ class SampleClusterTests {
 	}
 
 	@Test
-	void clientPrintsWhatWorkersCounted(CapturedOutput output) throws Exception {
+	void clientPrintsWhatWorkersCountedAndWhatItCannotDecode(CapturedOutput output) throws Exception {
 		Path file = Files.writeString(this.directory.resolve("file"), "any text");
+		Path undecodable = Files.writeString(this.directory.resolve("old"), "caf\u00e9", StandardCharsets.ISO_8859_1);
 		String gossip = gossip(start(SampleDirectorApplication.class, "dev", ""));
 		start(Worker.class, "dev", gossip, "--rpcnet.node.label=test-worker", "--rpcnet.node.role=worker",
 				"--rpcnet.director.forward=");
@@ -62,11 +64,15 @@ class SampleClusterTests {
 		assertThat(forwarded.count("any text".getBytes(StandardCharsets.UTF_8)).worker()).isEqualTo("test-worker");
 		ConfigurableApplicationContext client = start(SampleDirectorApplication.class, "dev,client", gossip, "--json",
 				file.toString());
-		assertThat(SpringApplication.exit(client)).isZero();
+		assertThat(client.getBean(AnalyzerClient.class).getExitCode()).isZero();
+		client.getBean(AnalyzerClient.class).run(new DefaultApplicationArguments("--json", undecodable.toString()));
+		assertThat(SpringApplication.exit(client)).isOne();
 		assertThat(output.getOut()).contains("{\"file\":\"" + file + "\",\"bytes\":8,\"words\":4,\"distinct\":2,"
 				+ "\"top\":[{\"word\":\"stub\",\"count\":3},{\"word\":\"word\",\"count\":1}],"
 				+ "\"workers\":{\"test-worker\":{\"chunks\":1,\"bytes\":8}},\"retries\":0,");
-		assertThat(output.getErr()).contains("progress chunks=1 bytes=8 ");
+		assertThat(output.getErr()).contains("progress chunks=1 bytes=8 ",
+				"demo: '" + undecodable + "' is not text in UTF-8");
+		assertThat(output.getOut()).doesNotContain("{\"file\":\"" + undecodable);
 	}
 
 	@Test

@@ -252,7 +252,7 @@ class ComposeIT {
 
 		String result = new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		assertThat(client.waitFor()).as(() -> "see " + log).isZero();
-		Document.assertResult(new JsonMapper().readTree(result), file.toString(), document.length, document);
+		Document.assertResult(new JsonMapper().readTree(result), file.toString(), document);
 		awaitHealthy(restarted);
 		awaitHealthy(killed);
 		await().atMost(TIMEOUT)

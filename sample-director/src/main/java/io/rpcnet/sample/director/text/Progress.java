@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * The progress of an analysis.
  *
  * @param chunks the number of chunks that have been counted
- * @param bytes the total size of those chunks
+ * @param bytes the total size of those chunks, which are in UTF-8
  * @param inFlight the number of chunks that are waiting for a worker's response
  * @param retries the number of retries since the analysis started; includes RpcNet's
  * retries for other documents that are analyzed at the same time

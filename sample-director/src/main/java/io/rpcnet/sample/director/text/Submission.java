@@ -37,8 +37,8 @@ public final class Submission {
 	/**
 	 * Create a submission.
 	 * @param file the path of the file
-	 * @param encoding the encoding to use if the file has no byte-order mark
-	 * @param err the stream for progress and warnings
+	 * @param encoding the encoding of the file
+	 * @param err the stream for progress
 	 * @param terminal whether each progress line overwrites the previous line
 	 */
 	public Submission(String file, Charset encoding, PrintStream err, boolean terminal) {
@@ -49,7 +49,8 @@ public final class Submission {
 	}
 
 	/**
-	 * Submit the file and wait for the result. Rethrows the error of the analyzer.
+	 * Submit the file and wait for the result. Rethrows the error of the file or of the
+	 * analyzer.
 	 */
 	public Report run(Function<Flux<byte[]>, Flux<Progress>> analyzer) throws InterruptedException {
 		CompletableFuture<@Nullable Progress> last = analyzer.apply(this.text.pieces())
@@ -65,17 +66,12 @@ public final class Submission {
 		if (this.terminal) {
 			this.err.println();
 		}
-		if (this.text.doubt() != null) {
-			this.err.println("demo: much of '" + this.file + "' cannot be read as " + this.text.doubt()
-					+ "; set its encoding, for example --encoding windows-1252");
-		}
 		Mono.fromFuture(last).block();
 		return report;
 	}
 
 	private Report report() {
-		return new Report(this.file, this.text.inBytesOfFile(this.latest),
-				(System.nanoTime() - this.start) / 1_000_000);
+		return new Report(this.file, this.latest, (System.nanoTime() - this.start) / 1_000_000);
 	}
 
 	private void print(Report report) {

@@ -64,13 +64,9 @@ class DemoIT {
 
 	private static final byte[] TEXT = Document.text(1, 500_000);
 
-	private static final byte[] NOISE = Document.noise(2, 300_000);
-
-	private static final String TYPED = "\ufeffGr\u00fc\u00dfe, \u5b57. ";
+	private static final String TYPED = "Gr\u00fc\u00dfe, \u5b57. ";
 
 	private static Path text;
-
-	private static Path noise;
 
 	private static Path empty;
 
@@ -84,13 +80,12 @@ class DemoIT {
 	@BeforeAll
 	static void start() throws Exception {
 		text = Files.write(directory.resolve("a text \"\u00e4\u5b57\".txt"), TEXT);
-		noise = Files.write(directory.resolve("noise"), NOISE);
 		empty = Files.createFile(directory.resolve("empty"));
 		pipe = directory.resolve("pipe");
 		assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
 		// The first director has the http profile, and the second runs AOT-processed
-		cluster = KeptCluster.start(directory, TYPED.getBytes(StandardCharsets.UTF_16LE), "--directors", "2",
-				"--workers", "2", text.toString(), noise.toString(), empty.toString(), "/dev/stdin", pipe.toString());
+		cluster = KeptCluster.start(directory, ("\ufeff" + TYPED).getBytes(StandardCharsets.UTF_16LE), "--directors",
+				"2", "--workers", "2", text.toString(), empty.toString(), "/dev/stdin", pipe.toString());
 	}
 
 	@AfterAll
@@ -179,11 +174,9 @@ class DemoIT {
 	@Test
 	@Order(1)
 	void filesAreCountedAsUsersHaveThem() throws Exception {
-		Document.assertResult(cluster.nextResult(), text.toString(), TEXT.length, TEXT);
-		Document.assertResult(cluster.nextResult(), noise.toString(), NOISE.length, NOISE);
-		Document.assertResult(cluster.nextResult(), empty.toString(), 0, new byte[0]);
-		Document.assertResult(cluster.nextResult(), "/dev/stdin", 2L * TYPED.length(),
-				TYPED.getBytes(StandardCharsets.UTF_8));
+		Document.assertResult(cluster.nextResult(), text.toString(), TEXT);
+		Document.assertResult(cluster.nextResult(), empty.toString(), new byte[0]);
+		Document.assertResult(cluster.nextResult(), "/dev/stdin", TYPED.getBytes(StandardCharsets.UTF_8));
 	}
 
 	@ParameterizedTest
@@ -286,7 +279,7 @@ class DemoIT {
 			sender.write(document, 2_000_000, document.length - 2_000_000);
 		}
 		JsonNode result = cluster.nextResult();
-		Document.assertResult(result, pipe.toString(), document.length, document);
+		Document.assertResult(result, pipe.toString(), document);
 		await().atMost(TIMEOUT)
 			.until(() -> cluster.log().contains("worker-2 (process " + worker.pid() + ") has exited"));
 		await().atMost(TIMEOUT).until(() -> cluster.log().contains("The cluster stays up"));

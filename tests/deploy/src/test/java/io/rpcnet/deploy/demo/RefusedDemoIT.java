@@ -1,6 +1,5 @@
 package io.rpcnet.deploy.demo;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.Test;
@@ -26,11 +25,7 @@ class RefusedDemoIT {
 	}
 
 	@Test
-	void encodingThatJavaDoesNotKnowIsRejectedWithExamples() throws Exception {
-		Path file = Files.createFile(this.directory.resolve("file"));
-		Result result = demo("--encoding", "ansi", file.toString());
-		assertThat(result.status()).isEqualTo(2);
-		assertThat(result.err()).contains("Java does not support the encoding 'ansi'", "windows-1252", "UTF-16LE");
+	void encodingWithoutANameIsRejected() throws Exception {
 		assertThat(demo("--encoding").err()).contains("--encoding needs a name");
 	}
 

@@ -30,7 +30,7 @@ class SmallDemoIT {
 		Path text = Files.write(this.directory.resolve("text"), TEXT);
 		try (KeptCluster cluster = KeptCluster.start(this.directory, new byte[0], "--directors", "1", "--workers", "1",
 				text.toString())) {
-			Document.assertResult(cluster.nextResult(), text.toString(), TEXT.length, TEXT);
+			Document.assertResult(cluster.nextResult(), text.toString(), TEXT);
 			assertThat(Script.run(Map.of("RPCNET_MANAGEMENT_URL", cluster.actuator("worker-1")), "health-check"))
 				.isEqualTo(new Result(0, "health: yes\n", ""));
 			assertThat(cluster.log()).doesNotContain("--enable-native-access");

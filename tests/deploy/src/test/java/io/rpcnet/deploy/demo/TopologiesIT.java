@@ -53,7 +53,7 @@ class TopologiesIT {
 				sender.write(TEXT, FIRST_PART, TEXT.length - FIRST_PART);
 			}
 			JsonNode result = clusters.nextResult();
-			Document.assertResult(result, pipe.toString(), TEXT.length, TEXT);
+			Document.assertResult(result, pipe.toString(), TEXT);
 			assertThat(result.get("workers").propertyNames()).contains(killed, other);
 		}
 	}

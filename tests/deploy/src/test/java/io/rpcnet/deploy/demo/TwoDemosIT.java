@@ -44,8 +44,7 @@ class TwoDemosIT {
 		Result result = Script.result(demo);
 		assertThat(result.status()).as(result.err()).isZero();
 		JsonNode counted = new JsonMapper().readTree(result.out());
-		Document.assertResult(counted, this.directory.resolve(text).toString(), text.length(),
-				text.getBytes(StandardCharsets.UTF_8));
+		Document.assertResult(counted, this.directory.resolve(text).toString(), text.getBytes(StandardCharsets.UTF_8));
 		assertThat(counted.get("workers").propertyNames()).containsExactly("worker-1");
 	}
 

@@ -24,13 +24,12 @@ public final class Document {
 	 * Assert that a result of the demo is that of a document.
 	 * @param result the line of JSON
 	 * @param file the file as it was named
-	 * @param size how many bytes the file has
 	 * @param document its text in UTF-8
 	 */
-	public static void assertResult(JsonNode result, String file, long size, byte[] document) {
+	public static void assertResult(JsonNode result, String file, byte[] document) {
 		Map<String, Long> counts = count(document);
 		assertThat(result.get("file").asString()).isEqualTo(file);
-		assertThat(result.get("bytes").asLong()).isEqualTo(size);
+		assertThat(result.get("bytes").asLong()).isEqualTo(document.length);
 		assertThat(result.get("distinct").asLong()).isEqualTo(counts.size());
 		assertThat(result.get("words").asLong()).isEqualTo(counts.values().stream().mapToLong((count) -> count).sum());
 		assertThat(result.get("top").valueStream().map((word) -> word.get("word").asString() + word.get("count")))
@@ -43,7 +42,7 @@ public final class Document {
 				.map((word) -> word.getKey() + word.getValue())
 				.toList());
 		assertThat(result.get("workers").valueStream().mapToLong((share) -> share.get("bytes").asLong()).sum())
-			.isEqualTo(size);
+			.isEqualTo(document.length);
 	}
 
 	private static String utf32(String word) {
@@ -74,12 +73,6 @@ public final class Document {
 			text.append(separators[random.nextInt(separators.length)]);
 		}
 		return text.toString().getBytes(StandardCharsets.UTF_8);
-	}
-
-	public static byte[] noise(long seed, int size) {
-		byte[] noise = new byte[size];
-		new Random(seed).nextBytes(noise);
-		return noise;
 	}
 
 }
