@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.DirectFieldAccessor;
+import org.springframework.objenesis.SpringObjenesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -79,6 +80,8 @@ class LibraryInternalsTests {
 	private static boolean reachesInternals(JavaAccess<?> access) {
 		JavaClass owner = access.getTargetOwner();
 		return access.getName().matches("_(de)?serializationContext") || owner.isEquivalentTo(DirectFieldAccessor.class)
+				|| owner.isEquivalentTo(SpringObjenesis.class)
+				|| (owner.isEquivalentTo(StackTraceElement.class) && access.getName().matches("get\\w+Name"))
 				|| (owner.isEquivalentTo(StackWalker.StackFrame.class)
 						&& !access.getName().equals("getDeclaringClass"));
 	}
