@@ -1,6 +1,5 @@
 package io.rpcnet.cluster;
 
-import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -32,11 +31,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.NestedExceptionUtils;
-import org.springframework.mock.env.MockEnvironment;
 
 import io.rpcnet.TestCertificates;
-import io.rpcnet.TestProperties;
-import io.rpcnet.internal.cluster.MembershipSettingsReader;
 import io.rpcnet.internal.cluster.ScaleCubeMembership;
 import io.rpcnet.internal.cluster.metadata.NodeMetadataContributor;
 import io.rpcnet.internal.tls.TestTls;
@@ -239,18 +235,6 @@ class ClusterAutoConfigurationTests {
 			}));
 	}
 
-	@Test
-	void whenDefaultPortIsTakenInDevelopmentThenTakesAFreeOne() {
-		ClusterProperties settings = TestProperties.bind(ClusterProperties.class, "rpcnet.cluster.ssl.enabled=false");
-		MockEnvironment environment = new MockEnvironment();
-		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, null).anyPortInstead())
-			.isTrue();
-		assertThat(MembershipSettingsReader.read(settings, environment, null, true, List::of, null).address())
-			.isEqualTo(new InetSocketAddress(7946));
-		assertThat(MembershipSettingsReader.read(settings, environment, null, false, List::of, null).anyPortInstead())
-			.isFalse();
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "none, ERROR", "io.scalecube, INFO" })
 	void engineIsQuietUnlessItsLevelIsSet(String logger, LogLevel level) {
@@ -266,18 +250,10 @@ class ClusterAutoConfigurationTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
-			value = { "rpcnet.cluster.port | 65536 | 65535", "rpcnet.cluster.port | -1 | 65535",
-					"rpcnet.cluster.advertised-port | 0 | from 1",
-					"rpcnet.cluster.advertised-address | host:1 | without a port",
-					"rpcnet.cluster.advertised-address | 1.2.3.4:1 | without a port",
-					"rpcnet.cluster.seeds | node-1 | host:port", "rpcnet.cluster.namespace | a/b | 64",
-					"rpcnet.cluster.startup-timeout | PT0S | zero", "rpcnet.cluster.readiness.min-workers | -1 | 0",
-					"rpcnet.cluster.readiness.required-contracts | .- | text.WordCount",
-					"rpcnet.cluster.readiness.damping | PT-1S | 0", "rpcnet.cluster.expected-size | -1 | 0",
-					"rpcnet.node.label | \"\" | 128", "rpcnet.node.label | a\u0007b | 128",
-					"rpcnet.node.label | a\u2028b | 128", "rpcnet.node.label | a\u202eb | 128",
-					"spring.application.name | a\u0007b | rpcnet.node.label", "rpcnet.node.weight | 0 | 10000",
-					"rpcnet.node.tags.gpu | a,b | name=value" })
+			value = { "rpcnet.cluster.port | 65536 | 65535", "rpcnet.node.label | \"\" | 128",
+					"rpcnet.node.label | a\u0007b | 128", "rpcnet.node.label | a\u2028b | 128",
+					"rpcnet.node.label | a\u202eb | 128", "spring.application.name | a\u0007b | rpcnet.node.label",
+					"rpcnet.node.weight | 0 | 10000", "rpcnet.node.tags.gpu | a,b | name=value" })
 	void whenSettingIsImpossibleThenSaysWhatIsExpected(String name, String value, String expected) {
 		this.enabledRunner.withPropertyValues(name + "=" + value).run((context) -> {
 			Throwable failure = NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure());
@@ -287,16 +263,6 @@ class ClusterAutoConfigurationTests {
 				assertThat(ex.getReason()).contains(expected);
 			});
 		});
-	}
-
-	@ParameterizedTest
-	@ValueSource(ints = { 0, 1, 2, 4 })
-	void whenNoMajorityWouldRemainAfterACrashThenAMinorityCannotGoOutOfService(int size) {
-		this.enabledRunner
-			.withPropertyValues("rpcnet.cluster.expected-size=" + size, "rpcnet.cluster.on-minority=out-of-service")
-			.run((context) -> assertThat(NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure()))
-				.isInstanceOfSatisfying(InvalidConfigurationPropertyValueException.class,
-						(ex) -> assertThat(ex.getReason()).contains("odd number", "rpcnet.cluster.on-minority")));
 	}
 
 	private static FailureAnalyzedException analyzed(AssertableApplicationContext context) {

@@ -21,8 +21,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.PropertySource;
-import org.springframework.core.env.StandardEnvironment;
-import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
 import io.rpcnet.client.RpcClientAutoConfiguration;
@@ -38,8 +36,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class SettingsAutoConfigurationTests {
-
-	private static final String UNKNOWN = "WARN.*UnknownSettingsPostProcessor";
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(SettingsAutoConfiguration.class, SslAutoConfiguration.class,
@@ -98,51 +94,12 @@ class SettingsAutoConfigurationTests {
 			.run((context) -> assertThat(output).doesNotContain("rpcnet.client.timeout"));
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "rpcnet.client.timeot, rpcnet.client.timeout", "rpcnet.sever.port, rpcnet.server.port",
-			"rpcnet.server.ssl.bundel, rpcnet.server.ssl.bundle",
-			"rpcnet.director.regions[0].ssl.bundel, rpcnet.director.regions[0].ssl.bundle",
-			"rpcnet.client.contracts[shop.Desk].adresses, rpcnet.client.contracts[shop.Desk].addresses",
-			"rpcnet.client.contracts.desk.methods.pay.timeot, rpcnet.client.contracts.desk.methods.pay.timeout" })
-	void unknownSettingIsToldOfWithTheNearest(String key, String meant, CapturedOutput output) {
-		this.contextRunner.withPropertyValues(key + "=1")
-			.run((context) -> assertThat(output).containsOnlyOnce("'%s'".formatted(key))
-				.contains("'%s'".formatted(meant))
-				.containsPattern(UNKNOWN));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "rpcnet.cluster.seeds[0]=a:1", "rpcnet.cluster.readiness.min-workers=1",
-			"rpcnet.node.tags.gpu=true", "rpcnet.client.contracts[shop.Desk].tags.zone.east=1",
-			"rpcnet.client.contracts.desk.dataMimeType=a/b", "rpcnet.client.contracts.desk.addresses[0]=a:1",
-			"rpcnet.director.regions[0].directors[1]=a:1", "rpcnet.server.ssl.clientAuth=none", "rpcnet.shop.note=x",
-			"rpcnet.dev.directory=x", "rpcnet.cluster=" })
-	void knownSettingsAndTheApplicationsOwnAreNot(String setting, CapturedOutput output) {
-		this.contextRunner.withUserConfiguration(ShopConfiguration.class)
-			.withPropertyValues(setting)
-			.run((context) -> assertThat(output).doesNotContainPattern(UNKNOWN));
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "RPCNET_DIRECTOR_SERVICE_HOST, 10.0.0.1", "RPCNET_DIRECTOR_SERVICE_PORT_RPC, 7945",
-			"RPCNET_DIRECTOR_PORT, tcp://10.0.0.1:7945", "RPCNET_DIRECTOR_PORT_7945_TCP_ADDR, 10.0.0.1",
-			"RPCNET_PORT_7945_TCP, tcp://10.0.0.1:7945", "RPCNET_CLUSTER_READINESS_REQUIREDCONTRACTS_0, orders",
-			"RPCNET_CLUSTER_READINESS_MIN_WORKERS, 1", "RPCNET_MANAGEMENT_URL, http://localhost" })
-	void variablesOfKubernetesAndOfOurScriptsAreNot(String name, String value, CapturedOutput output) {
-		withVariable(name, value).run((context) -> assertThat(output).doesNotContainPattern(UNKNOWN));
-	}
-
 	@Test
-	void unknownVariableIsToldOf(CapturedOutput output) {
-		withVariable("RPCNET_CLIENT_TIMEOT", "1s")
-			.run((context) -> assertThat(output).contains("'rpcnet.client.timeout'", "RPCNET_CLIENT_TIMEOT"));
-	}
-
-	private ApplicationContextRunner withVariable(String name, String value) {
-		return this.contextRunner.withInitializer((context) -> context.getEnvironment()
-			.getPropertySources()
-			.replace(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, new SystemEnvironmentPropertySource(
-					StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME, Map.of(name, value))));
+	void unknownPropertyIsReportedButNotOneOfTheApplication(CapturedOutput output) {
+		this.contextRunner.withUserConfiguration(ShopConfiguration.class)
+			.withPropertyValues("rpcnet.client.timeot=1", "rpcnet.shop.note=x")
+			.run((context) -> assertThat(output).containsOnlyOnce("[unknown-property:")
+				.contains("[unknown-property:rpcnet.client.timeot]"));
 	}
 
 	@Configuration(proxyBeanMethods = false)

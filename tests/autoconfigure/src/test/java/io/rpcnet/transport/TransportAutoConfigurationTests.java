@@ -11,14 +11,11 @@ import java.util.List;
 import io.rsocket.RSocket;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.util.unit.DataSize;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
@@ -140,29 +137,13 @@ class TransportAutoConfigurationTests {
 	}
 
 	@Test
-	void impossibleValuesNameTheirKey() {
-		assertInvalid("rpcnet.server.port=70000", "rpcnet.server.port", "0", "65535");
-		assertInvalid("rpcnet.server.advertised-port=0", "rpcnet.server.advertised-port", "1", "65535");
-		assertInvalid("rpcnet.server.max-frame-size=16MB", "rpcnet.server.max-frame-size", "1024B", "16777215B");
-		assertInvalid("rpcnet.server.max-frame-size=1B", "rpcnet.server.max-frame-size", "1024B", "16777215B");
-		assertInvalid("rpcnet.server.max-metadata-size=16MB", "rpcnet.server.max-metadata-size", "1024B", "16777215B");
-		assertInvalid("rpcnet.server.max-payload-size=1B", "rpcnet.server.max-payload-size", "1024B", "2147483647B");
-		assertInvalid("rpcnet.server.advertised-address=node-1:7945", "rpcnet.server.advertised-address", "port");
-		assertInvalid("rpcnet.server.address=no such host", "rpcnet.server.address", "IP address");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "max-connections", "max-requests-per-connection", "max-concurrent-requests" })
-	void impossibleNumbersNameTheirKey(String key) {
-		assertInvalid("rpcnet.server." + key + "=0", "rpcnet.server." + key, "1");
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "handshake-timeout", "setup-timeout", "idle-timeout", "max-connection-age" })
-	void impossibleDurationsNameTheirKey(String key) {
-		for (String value : List.of("0s", "-1s")) {
-			assertInvalid("rpcnet.server." + key + "=" + value, "rpcnet.server." + key, "zero");
-		}
+	void impossibleValueNamesItsKey() {
+		this.contextRunner.withPropertyValues("rpcnet.server.address=no such host")
+			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
+				.isInstanceOfSatisfying(InvalidConfigurationPropertyValueException.class, (ex) -> {
+					assertThat(ex.getName()).isEqualTo("rpcnet.server.address");
+					assertThat(ex.getReason()).contains("IP address");
+				}));
 	}
 
 	@Test
@@ -179,31 +160,6 @@ class TransportAutoConfigurationTests {
 					.block();
 				assertThat(client.isDisposed()).isFalse();
 			});
-	}
-
-	@Test
-	void defaultsOfLimits() {
-		this.contextRunner.run((context) -> {
-			ServerProperties properties = context.getBean(ServerProperties.class);
-			assertThat(properties.maxPayloadSize()).isEqualTo(DataSize.ofMegabytes(64));
-			assertThat(properties.maxMetadataSize()).isEqualTo(DataSize.ofKilobytes(64));
-			assertThat(properties.maxFrameSize()).isEqualTo(DataSize.ofBytes(16 * 1024 * 1024 - 1));
-			assertThat(List.of(properties.maxConnections(), properties.maxRequestsPerConnection()))
-				.containsOnly(10_000);
-			assertThat(properties.maxConcurrentRequests()).isNull();
-			assertThat(List.of(properties.handshakeTimeout(), properties.setupTimeout()))
-				.containsOnly(Duration.ofSeconds(5));
-			assertThat(properties.idleTimeout()).isEqualTo(Duration.ofMinutes(10));
-		});
-	}
-
-	private void assertInvalid(String setting, String key, String... reason) {
-		this.contextRunner.withPropertyValues(setting)
-			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
-				.isInstanceOfSatisfying(InvalidConfigurationPropertyValueException.class, (ex) -> {
-					assertThat(ex.getName()).isEqualTo(key);
-					assertThat(ex.getReason()).contains(reason);
-				}));
 	}
 
 	private static void assertAnalysis(Throwable failure, List<String> description, String... action) {

@@ -5,21 +5,25 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -27,12 +31,17 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
+import io.rpcnet.TestProperties;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.wiring.ClientRuntime;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -40,8 +49,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link ContractSettingsReader}. An interceptor records the calls and sends
- * none.
+ * Tests for {@link ContractSettingsReader}. Where a test starts a context, an interceptor
+ * records the calls and sends none.
  */
 class ContractSettingsReaderTests {
 
@@ -126,19 +135,18 @@ class ContractSettingsReaderTests {
 
 	@Test
 	void whenOneSourceSetsTheSameTwiceAndDifferentlyThenStartFails() {
-		this.contextRunner
-			.withPropertyValues(COUNT + ".methods[countAll].timeout=4h", COUNT + ".methods[count.all].timeout=5h")
-			.run((context) -> assertThat(failure(context.getStartupFailure()).analysis().getDescription())
-				.contains("'rpcnet.client.contracts[text.WordCount].methods[countAll].timeout'")
-				.contains("'rpcnet.client.contracts[text.WordCount].methods[count.all].timeout'"));
+		assertThat(
+				analysis(() -> read(COUNT + ".methods[countAll].timeout=4h", COUNT + ".methods[count.all].timeout=5h"))
+					.getDescription())
+			.contains("'rpcnet.client.contracts[text.WordCount].methods[countAll].timeout'")
+			.contains("'rpcnet.client.contracts[text.WordCount].methods[count.all].timeout'");
 	}
 
 	@Test
 	void whenTwoContractsMatchAKeyThenStartFails() {
-		this.contextRunner.withUserConfiguration(ImportingLookalike.class)
-			.withPropertyValues("rpcnet.client.contracts.textwordcount.timeout=4h")
-			.run((context) -> assertDescription(context.getStartupFailure(), "'rpcnet.client.contracts.textwordcount'",
-					"'text.WordCount'", "'textWord.Count'"));
+		Environment environment = TestProperties.environment("rpcnet.client.contracts.textwordcount.timeout=4h");
+		assertThat(analysis(() -> read(environment, WordCount.class, Lookalike.class)).getDescription())
+			.contains("'rpcnet.client.contracts.textwordcount'", "'text.WordCount'", "'textWord.Count'");
 	}
 
 	@Test
@@ -157,12 +165,11 @@ class ContractSettingsReaderTests {
 			"text.WordCount.timeout, text, text.Words", "word-counts.methods.x.timeout, word-counts, text.WordCount" })
 	void whenNoContractMatchesAKeyThenNearestIsNamed(String set, String named, String nearest) {
 		String separator = set.startsWith("[") ? "" : ".";
-		this.contextRunner.withPropertyValues("rpcnet.client.contracts" + separator + set + "=1s").run((context) -> {
-			assertDescription(context.getStartupFailure(), "'rpcnet.client.contracts%s%s'".formatted(separator, named),
-					"'%s'".formatted(nearest));
-			assertAction(context.getStartupFailure(), "'text.WordCount'", "'text.Words'", "@ImportRpcClients",
-					"\"[text.WordCount]\"", "TEXTWORDCOUNT");
-		});
+		FailureAnalysis analysis = analysis(() -> read("rpcnet.client.contracts" + separator + set + "=1s"));
+		assertThat(analysis.getDescription()).contains("'rpcnet.client.contracts%s%s'".formatted(separator, named),
+				"'%s'".formatted(nearest));
+		assertThat(analysis.getAction()).contains("'text.WordCount'", "'text.Words'", "@ImportRpcClients",
+				"\"[text.WordCount]\"", "TEXTWORDCOUNT");
 	}
 
 	@Test
@@ -183,11 +190,10 @@ class ContractSettingsReaderTests {
 
 	@Test
 	void whenNoMethodMatchesAKeyThenNearestIsNamed() {
-		this.contextRunner.withPropertyValues(COUNT + ".methods.annotate.timeout=1s").run((context) -> {
-			assertDescription(context.getStartupFailure(), "'%s.methods.annotate'".formatted(COUNT), "'text.WordCount'",
-					"'annotated'");
-			assertAction(context.getStartupFailure(), "'annotated'", "'annotatedStream'", "'count'", "'countAll'");
-		});
+		FailureAnalysis analysis = analysis(() -> read(COUNT + ".methods.annotate.timeout=1s"));
+		assertThat(analysis.getDescription()).contains("'%s.methods.annotate'".formatted(COUNT), "'text.WordCount'",
+				"'annotated'");
+		assertThat(analysis.getAction()).contains("'annotated'", "'annotatedStream'", "'count'", "'countAll'");
 	}
 
 	@ParameterizedTest
@@ -195,43 +201,36 @@ class ContractSettingsReaderTests {
 			"retry.max-attempt, .retry.max-attempt, max-attempts",
 			"methods.count.retry.budget-percent, .methods.count.retry.budget-percent, max-attempts" })
 	void whenASettingIsUnknownThenStartFails(String set, String named, String nearest) {
-		this.contextRunner.withPropertyValues(COUNT + "." + set + "=1s")
-			.run((context) -> assertDescription(context.getStartupFailure(), "'%s%s'".formatted(COUNT, named),
-					"'%s'".formatted(nearest)));
+		assertThat(analysis(() -> read(COUNT + "." + set + "=1s")).getDescription())
+			.contains("'%s%s'".formatted(COUNT, named), "'%s'".formatted(nearest));
 	}
 
 	@Test
 	void retriesOfTheMethodWinOverThoseOfTheContractAndOfAllClients() {
-		this.contextRunner
-			.withPropertyValues("rpcnet.client.retry.max-attempts=4", "rpcnet.client.retry.budget-percent=30",
-					"rpcnet.client.attempt-timeout=9s", COUNT + ".retry.backoff=1s", COUNT + ".retry.budget-percent=5",
-					COUNT + ".methods.annotated.retry.max-attempts=2", COUNT + ".methods.annotated.attempt-timeout=3s")
-			.run((context) -> {
-				ContractSettings settings = context.getBean(ClientRuntime.class).settings().contract("text.WordCount");
-				Map<String, RetryPolicy> policies = new HashMap<>();
-				for (ContractMethod method : Contract.of(WordCount.class).methods()) {
-					policies.put(method.name(), settings.of(method, Map.of()).retry());
-				}
-				Duration second = Duration.ofSeconds(1);
-				assertThat(settings.retry())
-					.isEqualTo(new RetryPolicy(4, second, 5, Duration.ofSeconds(9), "rpcnet.client.attempt-timeout"));
-				assertThat(policies.get("annotated")).isEqualTo(new RetryPolicy(2, second, 5, Duration.ofSeconds(3),
-						COUNT + ".methods.annotated.attempt-timeout"));
-				// Not idempotent
-				assertThat(policies.get("count")).isEqualTo(new RetryPolicy(1, second, 5, null, ""));
-			});
+		ContractSettings settings = read("rpcnet.client.retry.max-attempts=4", "rpcnet.client.retry.budget-percent=30",
+				"rpcnet.client.attempt-timeout=9s", COUNT + ".retry.backoff=1s", COUNT + ".retry.budget-percent=5",
+				COUNT + ".methods.annotated.retry.max-attempts=2", COUNT + ".methods.annotated.attempt-timeout=3s")
+			.contract("text.WordCount");
+		Map<String, RetryPolicy> policies = new HashMap<>();
+		for (ContractMethod method : Contract.of(WordCount.class).methods()) {
+			policies.put(method.name(), settings.of(method, Map.of()).retry());
+		}
+		Duration second = Duration.ofSeconds(1);
+		assertThat(settings.retry())
+			.isEqualTo(new RetryPolicy(4, second, 5, Duration.ofSeconds(9), "rpcnet.client.attempt-timeout"));
+		assertThat(policies.get("annotated")).isEqualTo(
+				new RetryPolicy(2, second, 5, Duration.ofSeconds(3), COUNT + ".methods.annotated.attempt-timeout"));
+		// Not idempotent
+		assertThat(policies.get("count")).isEqualTo(new RetryPolicy(1, second, 5, null, ""));
 	}
 
 	@Test
 	void everySettingIsKnown() {
-		this.contextRunner
-			.withPropertyValues(COUNT + ".timeout=1s", COUNT + ".waitForWorker=1s",
-					COUNT + ".data_mime_type=application/CBOR", COUNT + ".addresses[0]=a:1",
-					COUNT + ".addresses[1]=[::1]:2", COUNT + ".methods.count.timeout=1s",
-					"rpcnet.client.contracts.text-words.tags.a=b")
-			.run((context) -> assertThat(
-					context.getBean(ClientRuntime.class).settings().contract("text.WordCount").addresses())
-				.containsExactly("a:1", "[::1]:2"));
+		ClientSettings settings = read(COUNT + ".timeout=1s", COUNT + ".waitForWorker=1s",
+				COUNT + ".data_mime_type=application/CBOR", COUNT + ".addresses[0]=a:1",
+				COUNT + ".addresses[1]=[::1]:2", COUNT + ".methods.count.timeout=1s",
+				"rpcnet.client.contracts.text-words.tags.a=b");
+		assertThat(settings.contract("text.WordCount").addresses()).containsExactly("a:1", "[::1]:2");
 	}
 
 	@Test
@@ -265,12 +264,12 @@ class ContractSettingsReaderTests {
 			"attempt-timeout, -1s, zero", "methods.annotated.retry.max-attempts, 0, 1 or more",
 			"methods.count.attempt-timeout, 1s, not idempotent" })
 	void whenAValueIsImpossibleThenStartFailsWithItsFullKey(String key, String value, String reason) {
-		this.contextRunner.withPropertyValues("%s.%s=%s".formatted(COUNT, key, value))
-			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
-				.isInstanceOfSatisfying(InvalidConfigurationPropertyValueException.class, (ex) -> {
-					assertThat(ex.getName()).isEqualTo(COUNT + "." + key);
-					assertThat(ex.getReason()).contains(reason);
-				}));
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
+			.isThrownBy(() -> read("%s.%s=%s".formatted(COUNT, key, value)))
+			.satisfies((ex) -> {
+				assertThat(ex.getName()).isEqualTo(COUNT + "." + key);
+				assertThat(ex.getReason()).contains(reason);
+			});
 	}
 
 	@Test
@@ -284,20 +283,34 @@ class ContractSettingsReaderTests {
 	@CsvSource({ "timeout, 0s", "wait-for-worker, 0s", "data-mime-type, text/plain", "retry.max-attempts, 0",
 			"retry.budget-percent, -1", "attempt-timeout, 0s" })
 	void whenAValueOfAllClientsIsImpossibleThenStartFails(String key, String value) {
-		this.contextRunner.withPropertyValues("rpcnet.client.%s=%s".formatted(key, value))
-			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
-				.isInstanceOfSatisfying(InvalidConfigurationPropertyValueException.class,
-						(ex) -> assertThat(ex.getName()).isEqualTo("rpcnet.client." + key)));
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
+			.isThrownBy(() -> read("rpcnet.client.%s=%s".formatted(key, value)))
+			.satisfies((ex) -> assertThat(ex.getName()).isEqualTo("rpcnet.client." + key));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "tags.a", "methods.count.tags.a" })
 	void whenAddressesAndTagsAreSetThenStartFails(String key) {
-		this.contextRunner.withPropertyValues(COUNT + ".addresses=a:1", COUNT + "." + key + "=1")
-			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
-				.isInstanceOf(MutuallyExclusiveConfigurationPropertiesException.class)
-				.hasMessageContaining(COUNT + ".addresses")
-				.hasMessageContaining(COUNT + "." + key.substring(0, key.length() - 2)));
+		assertThatExceptionOfType(MutuallyExclusiveConfigurationPropertiesException.class)
+			.isThrownBy(() -> read(COUNT + ".addresses=a:1", COUNT + "." + key + "=1"))
+			.withMessageContainingAll(COUNT + ".addresses", COUNT + "." + key.substring(0, key.length() - 2));
+	}
+
+	private static ClientSettings read(String... properties) {
+		return read(TestProperties.environment(properties), WordCount.class, Words.class);
+	}
+
+	private static ClientSettings read(Environment environment, Class<?>... imported) {
+		String contracts = ContractSettingsReader.CONTRACTS;
+		return new ContractSettingsReader(
+				Binder.get(environment).bindOrCreate(ContractSettingsReader.CLIENT, RpcClientProperties.class),
+				RelaxedNameSource.bind(environment, contracts, RpcClientProperties.Contract.class),
+				() -> PayloadCodecs.with(List.of()).stream().map(PayloadCodec::mimeType).toList())
+			.read(RelaxedNameSource.keys(environment, contracts), () -> Stream.of(imported).map(Contract::of).toList());
+	}
+
+	private static FailureAnalysis analysis(ThrowingCallable reading) {
+		return assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(reading).actual().analysis();
 	}
 
 	private Calls run(String... properties) {
@@ -331,16 +344,9 @@ class ContractSettingsReaderTests {
 	}
 
 	private static void assertDescription(@Nullable Throwable failure, String... names) {
-		assertThat(failure(failure).analysis().getDescription()).contains(names);
-	}
-
-	private static void assertAction(@Nullable Throwable failure, String... names) {
-		assertThat(failure(failure).analysis().getAction()).contains(names);
-	}
-
-	private static FailureAnalyzedException failure(@Nullable Throwable failure) {
-		assertThat(failure).rootCause().isInstanceOf(FailureAnalyzedException.class);
-		return (FailureAnalyzedException) NestedExceptionUtils.getRootCause(failure);
+		assertThat(failure).rootCause()
+			.isInstanceOfSatisfying(FailureAnalyzedException.class,
+					(ex) -> assertThat(ex.analysis().getDescription()).contains(names));
 	}
 
 	@FunctionalInterface
@@ -407,12 +413,6 @@ class ContractSettingsReaderTests {
 	@Configuration(proxyBeanMethods = false)
 	@ImportRpcClients(types = { WordCount.class, Words.class })
 	static class Importing {
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ImportRpcClients(types = Lookalike.class)
-	static class ImportingLookalike {
 
 	}
 
