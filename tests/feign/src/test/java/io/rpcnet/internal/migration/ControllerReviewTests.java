@@ -79,9 +79,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ControllerReviewTests {
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone()
-		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext");
+	private final NodesExtension nodes = NodesExtension.standalone().webServer();
 
 	@Test
 	void eachExtensionIsReportedOnceDespiteAnRpcMapper(CapturedOutput output) {

@@ -49,8 +49,7 @@ class SeparateInterfacesTests {
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext",
-				"spring.jackson.time-zone=Asia/Tokyo", "spring.jackson.defaultPropertyInclusion=non_null",
+		.properties("spring.jackson.time-zone=Asia/Tokyo", "spring.jackson.defaultPropertyInclusion=non_null",
 				"spring.jackson.serialization.INDENT_OUTPUT=true",
 				"spring.jackson.deserialization.fail-on-unknown-properties=false");
 

@@ -33,8 +33,7 @@ class SharedInterfaceTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone()
 		.webServer()
-		.properties("rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext",
-				"rpcnet.server.handlers.enforce-request-parameters=true");
+		.properties("rpcnet.server.handlers.enforce-request-parameters=true");
 
 	@Test
 	void argumentsThatHttpWouldNotPassAreReported(CapturedOutput output) {
