@@ -9,11 +9,24 @@
 	</parent>
 	<artifactId>rpcnet-cli</artifactId>
 	<name>RpcNet Command</name>
-	<description>The command rpcnet, which shows a cluster and calls it. Needs nothing but the JDK.</description>
+	<description>The command rpcnet, which shows a cluster and calls it.</description>
 	<properties>
 		<test.print-classes>false</test.print-classes>
 	</properties>
 	<dependencies>
+		<!-- Every application has these libraries. The file 'rpcnet' bundles them. -->
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>tools.jackson.core</groupId>
+			<artifactId>jackson-core</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.yaml</groupId>
+			<artifactId>snakeyaml</artifactId>
+		</dependency>
 		<!-- Annotations for the compiler. -->
 		<dependency>
 			<groupId>org.jspecify</groupId>
@@ -65,13 +78,6 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
-				<configuration>
-					<archive>
-						<manifest>
-							<mainClass>io.rpcnet.cli.RpcNetCommand</mainClass>
-						</manifest>
-					</archive>
-				</configuration>
 				<executions>
 					<execution>
 						<id>test-fixtures</id>
@@ -100,9 +106,32 @@
 						</goals>
 						<configuration>
 							<target>
+								<property name="bundle" value="${project.build.directory}/bundle.zip"/>
+								<property name="boot" value="${org.springframework.boot:spring-boot:jar}"/>
+								<property name="core" value="${org.springframework:spring-core:jar}"/>
+								<property name="jackson" value="${tools.jackson.core:jackson-core:jar}"/>
+								<patternset id="notices" includes="META-INF/*LICENSE* META-INF/NOTICE* META-INF/*.txt"/>
+								<delete file="${bundle}" quiet="true"/>
+								<jar destfile="${bundle}" filesonly="true">
+									<fileset dir="${project.build.outputDirectory}" includes="io/**"/>
+									<zipfileset src="${boot}" includes="org/**"/>
+									<zipfileset src="${core}" includes="org/**"/>
+									<zipfileset src="${jackson}" includes="tools/**"/>
+									<zipfileset src="${org.yaml:snakeyaml:jar}" includes="org/**"/>
+									<zipfileset src="${boot}" prefix="licenses/spring-boot"><patternset refid="notices"/></zipfileset>
+									<zipfileset src="${core}" prefix="licenses/spring-core"><patternset refid="notices"/></zipfileset>
+									<zipfileset src="${jackson}" prefix="licenses/jackson-core"><patternset refid="notices"/></zipfileset>
+									<!-- SnakeYAML has the same license as RpcNet, but no copy of it in its jar. -->
+									<zipfileset file="../LICENSE" prefix="licenses/snakeyaml"/>
+									<metainf file="../LICENSE"/>
+									<manifest>
+										<attribute name="Main-Class" value="io.rpcnet.cli.RpcNetCommand"/>
+										<attribute name="Implementation-Version" value="${project.version}"/>
+									</manifest>
+								</jar>
 								<concat destfile="${project.build.directory}/rpcnet" binary="true" force="true">
 									<fileset file="src/main/shell/rpcnet"/>
-									<fileset file="${project.build.directory}/${project.build.finalName}.jar"/>
+									<fileset file="${bundle}"/>
 								</concat>
 								<chmod file="${project.build.directory}/rpcnet" perm="755"/>
 							</target>

@@ -17,13 +17,15 @@ class CommandArchitectureTests {
 		.importPackages("io.rpcnet");
 
 	@Test
-	void needsNothingButTheJdk() {
+	void needsOnlyTheJdkAndTheLibrariesInItsFile() {
 		ArchRuleDefinition.classes()
 			.that()
 			.doNotHaveSimpleName("RpcNetJarMode")
 			.should()
 			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "javax..", "com.sun.net.httpserver..", "org.jspecify..", "io.rpcnet..cli..")
+			.resideInAnyPackage("java..", "javax..", "com.sun.net.httpserver..", "org.jspecify..", "io.rpcnet..cli..",
+					"tools.jackson.core..", "org.yaml.snakeyaml.reader", "org.springframework.boot.convert",
+					"org.springframework.boot.ssl.pem")
 			.because("each run starts a JVM, and every application has the command on its classpath")
 			.check(classes);
 	}

@@ -73,7 +73,7 @@ class ArchitectureTests {
 
 	/**
 	 * The packages of the CLI below {@code io.rpcnet}, in the same order. They are below
-	 * all other layers, because the CLI depends only on the JDK.
+	 * all other layers, because the CLI depends on no other module.
 	 */
 	private static final List<Set<String>> CLI_LAYERS = List.of(Set.of("cli"), Set.of("internal.cli.diagnosis"),
 			Set.of("internal.cli.report"), Set.of("internal.cli.call", "internal.cli.page"),

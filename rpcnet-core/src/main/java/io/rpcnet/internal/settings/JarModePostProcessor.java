@@ -12,7 +12,7 @@ final class JarModePostProcessor implements EnvironmentPostProcessor {
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
 		if ("rpcnet".equals(environment.getSystemProperties().get("jarmode"))) {
 			throw new FailureAnalyzedException("'-Djarmode=rpcnet' cannot run the CLI in an unpacked application.",
-					"Run 'java -jar lib/rpcnet-cli-*.jar' in the application's directory instead.");
+					"Run 'java -cp \"lib/*\" io.rpcnet.cli.RpcNetCommand' in the application's directory instead.");
 		}
 	}
 

@@ -21,7 +21,7 @@ class JarModePostProcessorTests {
 		TestPropertyValues.of("jarmode=rpcnet")
 			.applyToSystemProperties(
 					() -> assertThatRuntimeException().isThrownBy(() -> SpringApplication.run(Object.class)));
-		assertThat(output).contains("java -jar lib/rpcnet-cli-*.jar");
+		assertThat(output).contains("java -cp \"lib/*\" io.rpcnet.cli.RpcNetCommand");
 	}
 
 }

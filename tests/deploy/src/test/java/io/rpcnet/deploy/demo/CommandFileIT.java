@@ -1,12 +1,15 @@
 package io.rpcnet.deploy.demo;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import io.rpcnet.deploy.support.KeptCluster;
 import io.rpcnet.deploy.support.Programs;
+import io.rpcnet.deploy.support.SampleJars;
 import io.rpcnet.deploy.support.Script;
 import io.rpcnet.deploy.support.Script.Result;
 
@@ -57,6 +61,13 @@ class CommandFileIT {
 				assertThat(listed.out()).contains("director-1  director  UP", "worker-1    worker    UP");
 				assertThat(listed.err()).isEmpty();
 			});
+			Path text = Files.writeString(this.directory.resolve("text"), "Café\r\n", StandardCharsets.UTF_16);
+			assertThat(run("call", "text.WordCount.count", "-d", "@" + text, "--timeout", "1m").out())
+				.contains("[\"café\"]");
+			assertThat(runInProject(
+					"\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -Djarmode=rpcnet -jar %s describe --timeout 1m"
+						.formatted(SampleJars.in(Path.of("../..").toAbsolutePath(), "worker"))))
+				.contains("text.WordCount");
 			assertThat(commandsOfTheReadme()).satisfiesExactly(
 					(list) -> assertThat(runInProject(list)).contains("director-1", "worker-1"),
 					(describe) -> assertThat(runInProject(describe)).contains("count("),
@@ -86,6 +97,15 @@ class CommandFileIT {
 	@Test
 	void wrongUsageHasItsStatus() throws Exception {
 		assertThat(run("fly")).isEqualTo(new Result(2, "", "rpcnet: unknown command 'fly' (see rpcnet --help)\n"));
+	}
+
+	@Test
+	void containsTheLicensesOfItsLibraries() throws IOException {
+		try (ZipFile file = new ZipFile(COMMAND)) {
+			assertThat(file.stream().map(ZipEntry::getName)).contains("licenses/spring-boot/META-INF/NOTICE.txt",
+					"licenses/spring-core/META-INF/license.txt", "licenses/jackson-core/META-INF/NOTICE",
+					"licenses/snakeyaml/LICENSE");
+		}
 	}
 
 	@Test

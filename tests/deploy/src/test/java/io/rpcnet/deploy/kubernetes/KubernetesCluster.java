@@ -14,7 +14,6 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 import io.rpcnet.deploy.support.Programs;
-import io.rpcnet.deploy.support.SampleJars;
 import io.rpcnet.deploy.support.Script;
 import io.rpcnet.deploy.support.Script.Result;
 
@@ -186,7 +185,7 @@ public final class KubernetesCluster implements BeforeAllCallback, TestExecution
 	Result rpcnet(Path key, String address, String arguments) throws Exception {
 		return run(
 				"%s -XX:TieredStopAtLevel=1 -jar %s %s --to %s --ca %5$s/ca.crt --certificate %5$s/tls.crt --key %5$s/tls.key"
-					.formatted(JAVA, SampleJars.ofModule(PROJECT, "rpcnet-cli"), arguments, address, key));
+					.formatted(JAVA, PROJECT.resolve("rpcnet-cli/target/rpcnet"), arguments, address, key));
 	}
 
 	/**
