@@ -2,6 +2,7 @@ package io.rpcnet.internal.cli.connection;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,8 @@ import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.PrivateKey;
 import java.security.PublicKey;
+import java.security.interfaces.ECPrivateKey;
+import java.security.interfaces.RSAPrivateKey;
 import java.util.Base64;
 import java.util.List;
 
@@ -36,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link Pem}, {@link Pkcs8} and {@link KeyStoreFile}.
+ * Tests for {@link Pem} and {@link KeyStoreFile}.
  */
 class PemTests {
 
@@ -64,9 +67,32 @@ class PemTests {
 		KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
 		generator.initialize(size);
 		KeyPair pair = generator.generateKeyPair();
-		byte[] traditional = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded()).getPrivateKey().getOctets();
-		assertThat(pem(algorithm + " PRIVATE KEY", traditional, null).key(pair.getPublic()))
-			.isEqualTo(pair.getPrivate());
+		PrivateKeyInfo info = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded());
+		// Unlike PKCS #8, SEC 1 names the curve inside the key
+		byte[] traditional = (pair.getPrivate() instanceof ECPrivateKey ec)
+				? new org.bouncycastle.asn1.sec.ECPrivateKey(size, ec.getS(),
+						info.getPrivateKeyAlgorithm().getParameters())
+					.getEncoded()
+				: info.getPrivateKey().getOctets();
+		PrivateKey read = pem(algorithm + " PRIVATE KEY", traditional, null).key(pair.getPublic());
+		assertThat(secret(read)).isEqualTo(secret(pair.getPrivate()));
+	}
+
+	private static BigInteger secret(PrivateKey key) {
+		return (key instanceof ECPrivateKey ec) ? ec.getS() : ((RSAPrivateKey) key).getPrivateExponent();
+	}
+
+	@Test
+	void rejectsAKeyOfAnotherAlgorithmThanTheCertificate() throws Exception {
+		byte[] other = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+		assertFails(() -> pem("PRIVATE KEY", other, null).key(this.node.getKeyPair().getPublic()), "does not belong");
+	}
+
+	@Test
+	void namesTheFileOfATruncatedCertificate() {
+		byte[] truncated = this.node.getCertificatePEM().substring(0, 200).getBytes();
+		assertFails(() -> ClientCertificate.read(file(truncated, null), null, null),
+				"file contains no certificate in PEM format, or a truncated");
 	}
 
 	@Test
