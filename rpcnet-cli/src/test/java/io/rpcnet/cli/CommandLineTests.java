@@ -34,13 +34,13 @@ import static org.assertj.core.api.Assumptions.assumeThat;
 class CommandLineTests {
 
 	@ParameterizedTest
-	@CsvSource({ "5, PT5S", "5s, PT5S", "500ms, PT0.5S", "1.5s, PT1.5S", "2m, PT2M", "1h30m, PT1H30M" })
+	@CsvSource({ "5, PT5S", "5s, PT5S", "500ms, PT0.5S", "1.5, PT1.5S", "2m, PT2M", "1h, PT1H", "PT1M30S, PT1M30S" })
 	void parsesDurations(String text, Duration expected) {
 		assertThat(Durations.parse("--timeout", text)).isEqualTo(expected);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "0", "0.1ms", "-5s", "5x", "s", "1h30", "1,5s", "999999999h" })
+	@ValueSource(strings = { "", "0", "0.1ms", "1us", "1.2.3", "-5s", "5x", "s", "1h30", "1,5s", "999999999h" })
 	void rejectsOtherDurations(String text) {
 		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> Durations.parse("--timeout", text))
 			.withMessageContaining("such as 500ms");
