@@ -3,10 +3,6 @@ package io.rpcnet.internal.cli.terminal;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.Pipe;
-
-import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.cli.connection.CallFailedException;
 
@@ -17,7 +13,10 @@ import io.rpcnet.internal.cli.connection.CallFailedException;
  */
 public final class StandardOutput extends OutputStream {
 
-	/** Part of the English messages of all operating systems about a closed pipe. */
+	/**
+	 * Part of the English messages of all operating systems about a closed pipe. Java
+	 * does not expose errno, so the launcher turns translations off.
+	 */
 	private static final String CLOSED_PIPE = "pipe";
 
 	private final OutputStream target;
@@ -37,30 +36,11 @@ public final class StandardOutput extends OutputStream {
 			this.target.write(bytes, offset, length);
 		}
 		catch (IOException ex) {
-			if (isClosedPipe(String.valueOf(ex.getMessage()))) {
+			if (String.valueOf(ex.getMessage()).contains(CLOSED_PIPE)) {
 				throw ex;
 			}
 			throw new CallFailedException("", "The output cannot be written: %s.".formatted(ex.getMessage()),
 					"The output is incomplete, but any call that was sent may have been executed.");
-		}
-	}
-
-	// Java does not expose errno, and the operating system translates its message
-	private static boolean isClosedPipe(String message) {
-		return message.contains(CLOSED_PIPE) || message.equals(closedPipeMessage());
-	}
-
-	private static @Nullable String closedPipeMessage() {
-		try {
-			Pipe pipe = Pipe.open();
-			pipe.source().close();
-			try (Pipe.SinkChannel sink = pipe.sink()) {
-				sink.write(ByteBuffer.allocate(1));
-			}
-			return null;
-		}
-		catch (IOException ex) {
-			return ex.getMessage();
 		}
 	}
 
