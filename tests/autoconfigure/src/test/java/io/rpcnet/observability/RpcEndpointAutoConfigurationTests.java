@@ -8,15 +8,19 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
+import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.endpoint.RpcEndpoint;
 import io.rpcnet.internal.operations.endpoint.RpcWebEndpoint;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
+import io.rpcnet.tls.RpcCertificates;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,6 +94,25 @@ class RpcEndpointAutoConfigurationTests {
 			assertThat(context.getSourceApplicationContext().getBeanFactory().containsSingleton("rpcNodeConnections"))
 				.isFalse();
 		});
+	}
+
+	@Test
+	void whenChildContextReplacesAPartUnderAnotherNameThenOperatorsControlThatPart() {
+		this.contextRunner.withPropertyValues("rpcnet.cluster.enabled=true")
+			.run((parent) -> this.contextRunner.withParent(parent)
+				.withUserConfiguration(Greeter.class, Replacing.class)
+				.run((child) -> assertThat(child.getBean(NodeManagement.class).control().certificates())
+					.isSameAs(child.getBean("ownCertificates"))
+					.isNotSameAs(parent.getBean(RpcCertificates.class))));
+	}
+
+	static class Replacing {
+
+		@Bean
+		RpcCertificates ownCertificates(TlsContexts contexts) {
+			return contexts.updates();
+		}
+
 	}
 
 	@RpcContract(name = "endpoint.Greeter")
