@@ -61,9 +61,10 @@ class CommandFileIT {
 				assertThat(listed.out()).contains("director-1  director  UP", "worker-1    worker    UP");
 				assertThat(listed.err()).isEmpty();
 			});
-			Path text = Files.writeString(this.directory.resolve("text"), "Café\r\n", StandardCharsets.UTF_16);
-			assertThat(run("call", "text.WordCount.count", "-d", "@" + text, "--timeout", "1m").out())
-				.contains("[\"café\"]");
+			Path name = Files.writeString(this.directory.resolve("name"), "text.WordCount\r\n",
+					StandardCharsets.UTF_16);
+			assertThat(run("call", "rpcnet.Catalog.contract", "-d", "@" + name, "--timeout", "1m").out())
+				.contains("\"name\":\"text.WordCount\"");
 			assertThat(runInProject(
 					"\"$JAVA_HOME/bin/java\" -XX:TieredStopAtLevel=1 -Djarmode=rpcnet -jar %s describe --timeout 1m"
 						.formatted(SampleJars.in(Path.of("../..").toAbsolutePath(), "worker"))))
