@@ -52,6 +52,11 @@ public final class BoundProperties {
 		return false;
 	}
 
+	/** Create a record of properties that has only its default values. */
+	public static <T> T defaults(String prefix, Class<T> type) {
+		return new Binder(List.of()).bindOrCreate(prefix, type);
+	}
+
 	/**
 	 * Bind a property that is a list of strings.
 	 * @param name the name of the property

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.context.properties.source.MutuallyExclusiveConfigurationPropertiesException;
 
@@ -22,6 +21,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.net.HostAndPort;
+import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
@@ -79,7 +79,7 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 			@Nullable Object keys) {
 		RpcClientProperties.Contract set = Objects.requireNonNullElseGet(
 				this.contracts.get(RelaxedName.of(name).letters()),
-				() -> new Binder(List.of()).bindOrCreate(CONTRACTS, RpcClientProperties.Contract.class));
+				() -> BoundProperties.defaults(CONTRACTS, RpcClientProperties.Contract.class));
 		String path = ConfigurableNames.key(CONTRACTS, key);
 		ConfigurableNames.requireComponents(keys, RpcClientProperties.Contract.class, path, "a contract");
 		ConfigurableNames.requireComponents(retry(keys), RpcClientProperties.ContractRetry.class, path + ".retry",
