@@ -341,6 +341,10 @@ class GuideTests {
 		}
 
 		private static void add(JsonNode property) {
+			// The property has been removed
+			if (property.at("/deprecation/level").asString("").equals("error")) {
+				return;
+			}
 			ConfigurationPropertyName name = ConfigurationPropertyName.adapt(property.get("name").asString(), '.');
 			properties.add(property);
 			names.add(name);

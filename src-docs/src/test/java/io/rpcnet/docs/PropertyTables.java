@@ -48,7 +48,7 @@ final class PropertyTables {
 	static String update(String page, List<JsonNode> properties) {
 		List<String> prefixes = TABLE.matcher(page).results().map((table) -> table.group(2)).toList();
 		Map<String, String> rows = properties.stream()
-			.filter((property) -> name(property).contains("rpcnet") && !property.has("deprecation"))
+			.filter((property) -> name(property).contains("rpcnet"))
 			.sorted(Comparator.comparing(PropertyTables::name))
 			.collect(Collectors.groupingBy((property) -> prefix(name(property), prefixes),
 					Collectors.mapping(PropertyTables::row, Collectors.joining())));

@@ -10,6 +10,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
+import org.springframework.beans.BeanUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -20,6 +24,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 
@@ -46,6 +51,18 @@ class SettingsAutoConfigurationTests {
 		this.contextRunner
 			.run((context) -> assertThat(context).doesNotHaveBean(ConfigurationPropertiesBindHandlerAdvisor.class)
 				.doesNotHaveBean(UnknownSettingsPostProcessor.class));
+	}
+
+	@Test
+	void nativeImageKeepsTheListOfRemovedProperties() {
+		RuntimeHints hints = new RuntimeHints();
+		for (Class<? extends RuntimeHintsRegistrar> registrar : SettingsAutoConfiguration.class
+			.getAnnotation(ImportRuntimeHints.class)
+			.value()) {
+			BeanUtils.instantiateClass(registrar).registerHints(hints, null);
+		}
+		assertThat(hints).matches(RuntimeHintsPredicates.resource()
+			.forResource("META-INF/additional-spring-configuration-metadata.json"));
 	}
 
 	@Test
