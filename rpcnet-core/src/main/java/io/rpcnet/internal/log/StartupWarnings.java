@@ -1,5 +1,6 @@
 package io.rpcnet.internal.log;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ public final class StartupWarnings {
 
 	private final boolean fail;
 
-	private final List<String> ignored;
+	private final List<String> ignored = new ArrayList<>();
 
 	private final Set<String> reported = new ConcurrentSkipListSet<>();
 
@@ -50,7 +51,11 @@ public final class StartupWarnings {
 
 	public StartupWarnings(WarningProperties properties) {
 		this.fail = properties.fail();
-		this.ignored = properties.ignore().stream().filter(StartupWarnings::hasKnownId).toList();
+		for (String ignored : properties.ignore()) {
+			if (hasKnownId(ignored)) {
+				this.ignored.add(ignored);
+			}
+		}
 	}
 
 	// The id may be that of a warning that has been removed
