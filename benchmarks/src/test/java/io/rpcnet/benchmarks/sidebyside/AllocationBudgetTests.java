@@ -30,13 +30,12 @@ class AllocationBudgetTests {
 
 	// Escape analysis in C2 depends on the order in which methods happen to be compiled
 	private static final List<String> OPTIONS = List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
+			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
 			"--enable-native-access=ALL-UNNAMED",
 			// The first call waits for the connection, which is slow on a busy machine
 			"-Drpcnet.client.timeout=30s");
 
-	private static final Duration ROUND = Duration.ofSeconds(1);
-
-	private static final int MIN_ROUNDS = 4;
+	private static final Duration FIRST_ROUND = Duration.ofMillis(500);
 
 	private static final int MAX_ROUNDS = 30;
 
@@ -74,13 +73,13 @@ class AllocationBudgetTests {
 		assertThat(measured.server()).as("bytes of the server").isLessThanOrEqualTo(budget.server());
 	}
 
-	// Warm-up and timers only add bytes, above all to a round with few calls. Later
-	// rounds are therefore longer, for a busy machine
+	// Warm-up and timers only add bytes, so the first round within the budget decides.
+	// They add most to a round with few calls, so later rounds are longer
 	private static Bytes measure(Contender contender, Shape shape, Bytes budget) throws Exception {
 		try (Pair pair = new Pair(Entrant.of(contender), Pinning.NONE, OPTIONS, certificates)) {
 			Bytes lowest = new Bytes(Long.MAX_VALUE, Long.MAX_VALUE);
-			for (int round = 0; round < (lowest.isWithin(budget) ? MIN_ROUNDS : MAX_ROUNDS); round++) {
-				lowest = lowest.min(pair.measure(shape, ROUND.multipliedBy(1 + round / MIN_ROUNDS)));
+			for (int round = 0; round < MAX_ROUNDS && !lowest.isWithin(budget); round++) {
+				lowest = lowest.min(pair.measure(shape, FIRST_ROUND.multipliedBy(1 + round / 2)));
 			}
 			return lowest;
 		}
