@@ -106,8 +106,8 @@
 		<test.jvm.options>--enable-native-access=ALL-UNNAMED -XX:+AllowRedefinitionToAddDeleteMethods</test.jvm.options>
 		<!-- Tests are short: disable C2 (two fifths of their CPU time), G1, bytecode verification and slow key
 		derivation. Loading classes must not cause full collections or evict compiled code, and BlockHound needs no second JVM
-		to attach its agent. -->
-		<test.jvm.economy>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf=true ${test.jvm.verification} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1</test.jvm.economy>
+		to attach its agent. Reactor Netty would wait for two quiet seconds whenever a WebFlux application closes. -->
+		<test.jvm.economy>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf=true ${test.jvm.verification} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1 -Dreactor.netty.ioShutdownQuietPeriod=0</test.jvm.economy>
 		<test.jvm.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.verification>
 		<spring-boot.aot.jvmArguments>${test.jvm.economy}</spring-boot.aot.jvmArguments>
 		<!-- One for two cores, as modules run side by side, too: many processes need a third more CPU time for the same
