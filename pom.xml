@@ -88,9 +88,9 @@
 		<spring-javaformat.version>0.0.47</spring-javaformat.version>
 		<springdoc.version>3.2.1</springdoc.version>
 		<test.groups/>
-		<test.excluded-groups>soak | fuzz | hostile | slow | whole</test.excluded-groups>
+		<test.excluded-groups>soak | fuzz | hostile | slow</test.excluded-groups>
 		<it.groups/>
-		<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released | slow | whole</it.excluded-groups>
+		<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released | slow</it.excluded-groups>
 		<guide.write>false</guide.write>
 		<!-- With -Dtest and -am, most modules have no matching test. -->
 		<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -576,8 +576,8 @@
 				<spring-cloud-clients.version>5.1.0</spring-cloud-clients.version>
 				<spring-cloud-commons.version>5.1.0</spring-cloud-commons.version>
 				<maven.main.skip>true</maven.main.skip>
-				<test.excluded-groups>soak | fuzz | hostile | ((slow | whole) &amp; !aot)</test.excluded-groups>
-				<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released | ((slow | whole) &amp; !aot)</it.excluded-groups>
+				<test.excluded-groups>soak | fuzz | hostile | (slow &amp; !aot)</test.excluded-groups>
+				<it.excluded-groups>prometheus | drills | compose | hosts | kubernetes | browser | released | (slow &amp; !aot)</it.excluded-groups>
 				<!-- Verify bytecode, because it runs with other libraries than it was compiled against. -->
 				<test.jvm.verification/>
 			</properties>

@@ -89,6 +89,8 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<configuration>
 					<forkCount>${test.processes}</forkCount>
+					<!-- Starts the longest class, RollingUpdateIT, before the demos. -->
+					<runOrder>alphabetical</runOrder>
 				</configuration>
 				<executions>
 					<execution>
@@ -112,6 +114,10 @@
 		<profile>
 			<!-- The shop of the tutorial needs the jar of the test module, which is built first because of this. -->
 			<id>whole</id>
+			<properties>
+				<!-- These tests mostly wait for other processes. -->
+				<test.processes>1C</test.processes>
+			</properties>
 			<dependencies>
 				<dependency>
 					<groupId>io.rpcnet</groupId>
@@ -162,6 +168,10 @@
 		<profile>
 			<!-- The browser opens the pages of the guide, too, which are built first because of this. -->
 			<id>browser</id>
+			<properties>
+				<!-- These tests mostly wait for the polls of the page. -->
+				<test.processes>1.5C</test.processes>
+			</properties>
 			<dependencies>
 				<!-- For the web application that serves the web UI in the JVM of the tests. -->
 				<dependency>

@@ -15,6 +15,8 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<test.print-classes>false</test.print-classes>
+		<!-- These tests mostly wait, and would keep running long after all other modules. -->
+		<test.processes>1C</test.processes>
 	</properties>
 	<dependencies>
 		<dependency>
@@ -99,13 +101,4 @@
 			</plugin>
 		</plugins>
 	</build>
-	<profiles>
-		<profile>
-			<!-- The slow tests of this module mostly wait, and would keep running long after all other modules. -->
-			<id>whole</id>
-			<properties>
-				<test.processes>1C</test.processes>
-			</properties>
-		</profile>
-	</profiles>
 </project>
