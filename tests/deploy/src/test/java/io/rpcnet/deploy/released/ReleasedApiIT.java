@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,12 +110,13 @@ class ReleasedApiIT {
 		return incompatible(api.select(compared)).stream().map(JApiClass::getFullyQualifiedName);
 	}
 
-	// Compares the released library with a copy that lacks one member
+	// Compares the released jar of a type with a copy that lacks one member
 	private List<JApiClass> compareWithout(String type, String member) throws IOException {
-		Path library = SampleJars.combined(released);
+		String entry = type.replace('.', '/') + ".class";
+		Path library = releasedJarWith(entry);
 		Path changed = Files.copy(library, this.directory.resolve("changed.jar"));
 		try (FileSystem jar = FileSystems.newFileSystem(changed)) {
-			Path file = jar.getPath(type.replace('.', '/') + ".class");
+			Path file = jar.getPath(entry);
 			ClassFile code = new ClassFile(new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(file))));
 			boolean removed = code.getMethods().removeIf((method) -> method.getName().equals(member))
 					|| code.getFields().removeIf((field) -> field.getName().equals(member));
@@ -124,6 +126,17 @@ class ReleasedApiIT {
 			}
 		}
 		return compare(List.of(library), List.of(changed));
+	}
+
+	private static Path releasedJarWith(String entry) throws IOException {
+		for (Path library : jars(released)) {
+			try (FileSystem jar = FileSystems.newFileSystem(library)) {
+				if (Files.exists(jar.getPath(entry))) {
+					return library;
+				}
+			}
+		}
+		throw new NoSuchFileException(entry);
 	}
 
 	private static List<Path> jars(Path project) throws IOException {
