@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.charset.CharacterCodingException;
 
 import io.rpcnet.internal.cli.schema.InvalidValueException;
 
@@ -61,15 +62,22 @@ public record Source(String name, InputStream stream) {
 		while (end > 0 && (content.charAt(end - 1) == '\n' || content.charAt(end - 1) == '\r')) {
 			end--;
 		}
-		return content.substring(0, end);
+		return withoutMark(content.substring(0, end));
+	}
+
+	static String withoutMark(String text) {
+		return (text.indexOf(TextReader.BYTE_ORDER_MARK) == 0) ? text.substring(1) : text;
 	}
 
 	Reader reader() {
-		return new UnicodeReader(this.stream);
+		return new TextReader(this.stream);
 	}
 
 	InvalidValueException unreadable(IOException cause) {
-		return new InvalidValueException("cannot read %s: %s".formatted(this.name, cause.getMessage()));
+		return new InvalidValueException("cannot read %s: %s".formatted(this.name,
+				(cause instanceof CharacterCodingException)
+						? "it is neither UTF-8 nor UTF-16 with a byte-order mark; save it as UTF-8"
+						: cause.getMessage()));
 	}
 
 }

@@ -1,28 +1,56 @@
 package io.rpcnet.internal.cli.json;
 
+import java.io.Reader;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.TokenStreamFactory;
+import tools.jackson.core.TokenStreamLocation;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.StreamReadException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * Reads JSON from nodes and users, strictly as in RFC 8259.
  */
 public final class JsonReader {
 
-	/** As deep as Jackson reads, and shallow enough for the stack. */
+	/** As deep as nodes read, and shallow enough for the stack. */
 	private static final int MAX_DEPTH = 500;
 
 	private static final Pattern NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
 
-	private final TextCursor text;
+	// Names are not cached and numbers are not converted, so their length costs no more
+	// than that of the input
+	private static final JsonFactory FACTORY = JsonFactory.builder()
+		.disable(TokenStreamFactory.Feature.CANONICALIZE_PROPERTY_NAMES)
+		.streamReadConstraints(StreamReadConstraints.builder()
+			.maxNestingDepth(MAX_DEPTH)
+			.maxNameLength(Integer.MAX_VALUE)
+			.maxNumberLength(Integer.MAX_VALUE)
+			.maxStringLength(Integer.MAX_VALUE)
+			.build())
+		.build();
+
+	private final JsonParser parser;
 
 	private final boolean uniqueKeys;
 
-	private JsonReader(TextCursor text, boolean uniqueKeys) {
-		this.text = text;
+	/** The line of the previous value if that is a literal outside of any array. */
+	private int literalLine;
+
+	private JsonReader(JsonParser parser, boolean uniqueKeys) {
+		this.parser = parser;
 		this.uniqueKeys = uniqueKeys;
 	}
 
@@ -31,7 +59,7 @@ public final class JsonReader {
 	 * @throws JsonException if it is not one value
 	 */
 	public static Json read(String text) {
-		return new JsonReader(new TextCursor(text), false).onlyValue();
+		return read(text, false);
 	}
 
 	/**
@@ -39,166 +67,26 @@ public final class JsonReader {
 	 * @throws JsonException if it is not
 	 */
 	public static Json readUnique(String text) {
-		return of(new TextCursor(text)).onlyValue();
+		return read(text, true);
+	}
+
+	private static Json read(String text, boolean uniqueKeys) {
+		try (JsonParser parser = FACTORY.createParser(ObjectReadContext.empty(), text)) {
+			JsonReader reader = new JsonReader(parser, uniqueKeys);
+			Json value = reader.next();
+			if (value == null) {
+				throw new JsonException("it is empty");
+			}
+			reader.expectEnd();
+			return value;
+		}
 	}
 
 	/**
 	 * Create a reader for a sequence of values without duplicate keys.
 	 */
-	public static JsonReader of(TextCursor text) {
-		return new JsonReader(text, true);
-	}
-
-	private Json onlyValue() {
-		Json value = value();
-		expectEnd();
-		return value;
-	}
-
-	/**
-	 * Read the next value, without waiting for the one after it.
-	 */
-	public Json value() {
-		return value(0);
-	}
-
-	/**
-	 * Skip white space, and return the next character or {@link TextCursor#END}.
-	 */
-	public int next() {
-		while (isWhiteSpace(this.text.peek())) {
-			this.text.take();
-		}
-		return this.text.peek();
-	}
-
-	public static boolean isWhiteSpace(int character) {
-		return character == ' ' || character == '\t' || character == '\n' || character == '\r';
-	}
-
-	/**
-	 * Consume the next character if it is the expected one.
-	 */
-	public boolean skip(char expected) {
-		boolean found = next() == expected;
-		if (found) {
-			this.text.take();
-		}
-		return found;
-	}
-
-	public void expect(char expected) {
-		if (!skip(expected)) {
-			throw unexpected();
-		}
-	}
-
-	public void expectEnd() {
-		if (next() != TextCursor.END) {
-			throw unexpected();
-		}
-	}
-
-	private Json value(int depth) {
-		if (depth > MAX_DEPTH) {
-			throw new JsonException("nested more than " + MAX_DEPTH + " levels deep");
-		}
-		return switch (next()) {
-			case '{' -> object(depth);
-			case '[' -> array(depth);
-			case '"' -> Json.of(string());
-			default -> literal();
-		};
-	}
-
-	private Json object(int depth) {
-		Map<String, Json> fields = new LinkedHashMap<>();
-		expect('{');
-		if (!skip('}')) {
-			do {
-				String name = string();
-				if (this.uniqueKeys && fields.containsKey(name)) {
-					throw new JsonException("duplicate key '%s' at %s".formatted(name, this.text.location()));
-				}
-				expect(':');
-				fields.put(name, value(depth + 1));
-			}
-			while (skip(','));
-			expect('}');
-		}
-		return Json.object(fields);
-	}
-
-	private Json array(int depth) {
-		List<Json> items = new ArrayList<>();
-		expect('[');
-		if (!skip(']')) {
-			do {
-				items.add(value(depth + 1));
-			}
-			while (skip(','));
-			expect(']');
-		}
-		return new Json.Items(items);
-	}
-
-	private String string() {
-		expect('"');
-		StringBuilder string = new StringBuilder();
-		while (true) {
-			if (this.text.peek() < ' ') {
-				throw unexpected();
-			}
-			char next = this.text.take();
-			if (next == '"') {
-				return string.toString();
-			}
-			string.append((next == '\\') ? escaped() : next);
-		}
-	}
-
-	private char escaped() {
-		if (this.text.peek() == 'u') {
-			this.text.take();
-			return (char) ((hex() << 12) | (hex() << 8) | (hex() << 4) | hex());
-		}
-		int index = "\"\\/bfnrt".indexOf(this.text.peek());
-		if (index < 0) {
-			throw unexpected();
-		}
-		this.text.take();
-		return "\"\\/\b\f\n\r\t".charAt(index);
-	}
-
-	private int hex() {
-		if (!HexFormat.isHexDigit(this.text.peek())) {
-			throw unexpected();
-		}
-		return HexFormat.fromHexDigit(this.text.take());
-	}
-
-	private Json literal() {
-		StringBuilder characters = new StringBuilder();
-		while (isPartOfLiteral(this.text.peek(characters.length()))) {
-			characters.append((char) this.text.peek(characters.length()));
-		}
-		String literal = characters.toString();
-		if (!isLiteral(literal)) {
-			throw unexpected();
-		}
-		for (int i = 0; i < literal.length(); i++) {
-			this.text.take();
-		}
-		return literal.equals("null") ? Json.NULL : Json.literal(literal);
-	}
-
-	private static boolean isPartOfLiteral(int next) {
-		return (next >= '0' && next <= '9') || (next >= 'a' && next <= 'z') || next == '-' || next == '+' || next == '.'
-				|| next == 'E';
-	}
-
-	private static boolean isLiteral(String text) {
-		return text.equals("true") || text.equals("false") || text.equals("null") || isNumber(text);
+	public static JsonReader of(Reader text) {
+		return new JsonReader(FACTORY.createParser(ObjectReadContext.empty(), text), true);
 	}
 
 	/**
@@ -208,11 +96,94 @@ public final class JsonReader {
 		return NUMBER.matcher(text).matches();
 	}
 
-	private JsonException unexpected() {
-		int next = this.text.peek();
-		return new JsonException(
-				(next == TextCursor.END) ? "unexpected end of input" : "unexpected character at %s: '%s'"
-					.formatted(this.text.location(), Printable.text(String.valueOf((char) next))));
+	/**
+	 * Skip the bracket with which the input starts, so that {@link #next()} returns the
+	 * items of the array.
+	 */
+	public void enterArray() {
+		parse(this.parser::nextToken);
+	}
+
+	/**
+	 * Read the next value, without waiting for the one after it.
+	 * @return null at the end of the input, or of the array that was entered
+	 */
+	public @Nullable Json next() {
+		JsonToken token = parse(this.parser::nextToken);
+		if (token == null || token == JsonToken.END_ARRAY) {
+			return null;
+		}
+		// "1 500" is not meant as two numbers
+		int line = this.parser.currentTokenLocation().getLineNr();
+		if (line == this.literalLine) {
+			throw atToken("unexpected value");
+		}
+		Json value = parse(this::value);
+		this.literalLine = (value instanceof Json.Literal && this.parser.streamReadContext().inRoot()) ? line : 0;
+		return value;
+	}
+
+	public void expectEnd() {
+		if (parse(this.parser::nextToken) != null) {
+			throw atToken("unexpected value");
+		}
+	}
+
+	private Json value() {
+		return switch (this.parser.currentToken()) {
+			case START_OBJECT -> object();
+			case START_ARRAY -> array();
+			case VALUE_STRING -> Json.of(this.parser.getString());
+			case VALUE_NULL -> Json.NULL;
+			default -> Json.literal(this.parser.getString());
+		};
+	}
+
+	private Json object() {
+		Map<String, Json> fields = new LinkedHashMap<>();
+		while (this.parser.nextToken() != JsonToken.END_OBJECT) {
+			String name = this.parser.currentName();
+			if (this.uniqueKeys && fields.containsKey(name)) {
+				throw atToken("duplicate key '%s'".formatted(name));
+			}
+			this.parser.nextToken();
+			fields.put(name, value());
+		}
+		return Json.object(fields);
+	}
+
+	private Json array() {
+		List<Json> items = new ArrayList<>();
+		while (this.parser.nextToken() != JsonToken.END_ARRAY) {
+			items.add(value());
+		}
+		return Json.of(items);
+	}
+
+	private <T extends @Nullable Object> T parse(Supplier<T> step) {
+		try {
+			return step.get();
+		}
+		catch (StreamConstraintsException ex) {
+			throw new JsonException("nested more than " + MAX_DEPTH + " levels deep");
+		}
+		catch (UnexpectedEndOfInputException ex) {
+			throw new JsonException("unexpected end of input");
+		}
+		catch (StreamReadException ex) {
+			// The rest of the message is about Jackson's settings
+			String problem = ex.getOriginalMessage().split(": ")[0];
+			throw at(ex.getLocation(), Character.toLowerCase(problem.charAt(0)) + problem.substring(1));
+		}
+	}
+
+	private JsonException atToken(String problem) {
+		return at(this.parser.currentTokenLocation(), problem);
+	}
+
+	private static JsonException at(TokenStreamLocation location, String problem) {
+		String line = (location.getLineNr() == 1) ? "position " : "line " + location.getLineNr() + ", column ";
+		return new JsonException(Printable.text(problem) + " at " + line + location.getColumnNr());
 	}
 
 	/**

@@ -3,14 +3,17 @@ package io.rpcnet.internal.cli.session;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InputStreamReader;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-import io.rpcnet.internal.cli.input.UnicodeReader;
+import org.yaml.snakeyaml.reader.UnicodeReader;
+
 import io.rpcnet.internal.cli.terminal.UsageException;
 
 /**
@@ -47,7 +50,7 @@ final class ConfigText {
 	}
 
 	private static String decode(byte[] content) {
-		try (Reader reader = new UnicodeReader(new ByteArrayInputStream(content))) {
+		try (Reader reader = reader(content)) {
 			StringWriter text = new StringWriter();
 			reader.transferTo(text);
 			return text.toString();
@@ -56,6 +59,16 @@ final class ConfigText {
 			// The fallback of the JDK's PropertyResourceBundle
 			return new String(content, StandardCharsets.ISO_8859_1);
 		}
+	}
+
+	// In UTF-16 without a mark, the first character is ASCII and so has a zero byte
+	private static Reader reader(byte[] content) {
+		InputStream in = new ByteArrayInputStream(content);
+		if (content.length < 2 || (content[0] != 0 && content[1] != 0)) {
+			return new UnicodeReader(in);
+		}
+		Charset charset = (content[0] == 0) ? StandardCharsets.UTF_16BE : StandardCharsets.UTF_16LE;
+		return new InputStreamReader(in, charset.newDecoder());
 	}
 
 }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link JsonReader} and {@link JsonWriter}.
+ * Tests for {@link JsonReader} and {@link Json}.
  */
 class JsonTests {
 
@@ -37,7 +37,7 @@ class JsonTests {
 		String text = "[{\"a\":1,\n \"a\":2}]";
 		assertThat(JsonReader.read(text)).hasToString("[{\"a\":2}]");
 		assertThatExceptionOfType(JsonReader.JsonException.class).isThrownBy(() -> JsonReader.readUnique(text))
-			.withMessage("duplicate key 'a' at line 2, column 5");
+			.withMessage("duplicate key 'a' at line 2, column 2");
 	}
 
 	@Test
