@@ -54,7 +54,7 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 
 	private String reason = "";
 
-	private int newestStream = -1;
+	private long requests = -1;
 
 	/**
 	 * Create the handler of one connection.
@@ -123,9 +123,9 @@ final class ConnectionEnd extends ChannelInboundHandlerAdapter {
 
 	private void look() {
 		// Streams may have come and gone between two looks
-		int newest = this.connection.newestStream();
-		boolean quiet = this.ofServer && newest == this.newestStream && this.connection.dispatcher().isIdle();
-		this.newestStream = newest;
+		long requests = this.connection.requests();
+		boolean quiet = this.ofServer && requests == this.requests && this.connection.dispatcher().isIdle();
+		this.requests = requests;
 		if (quiet || System.nanoTime() - this.latest >= 0) {
 			if (this.looks != null) {
 				this.looks.cancel(false);

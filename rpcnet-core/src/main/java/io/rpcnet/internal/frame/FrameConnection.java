@@ -261,11 +261,11 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	/**
-	 * Return the newest stream that the peer has opened. Call on the event loop.
-	 * @return its id, 0 for none
+	 * Return how many requests the peer has sent. Call on the event loop.
+	 * @return the number of requests
 	 */
-	public int newestStream() {
-		return this.streams.order().newestRemote();
+	public long requests() {
+		return this.streams.order().requests();
 	}
 
 	@Override

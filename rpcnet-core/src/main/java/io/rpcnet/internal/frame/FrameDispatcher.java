@@ -1,6 +1,7 @@
 package io.rpcnet.internal.frame;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -226,10 +227,10 @@ public final class FrameDispatcher {
 	}
 
 	/**
-	 * Return whether the stream handler still has to respond to a request of the peer.
+	 * Return the streams of the peer to which the stream handler still has to respond.
 	 */
-	boolean handles(int streamId) {
-		return this.handler != null && this.handler.handles(streamId);
+	Set<Integer> handledStreams() {
+		return (this.handler != null) ? this.handler.handledStreams() : Set.of();
 	}
 
 	void closeStreams() {

@@ -157,7 +157,12 @@ final class InboundLimits {
 		if (order.isOutOfPlace(frame, type, streamId) || (known && this.streams.isInUse(streamId))) {
 			return ignore(type, streamId);
 		}
-		return !request || known || order.advanceTo(streamId) || close("it skips too many stream ids");
+		if (!request) {
+			return true;
+		}
+		order.received(streamId);
+		boolean colliding = order.pollCollisionCheck() && this.streams.hasCollisions();
+		return !colliding || close("it chooses stream ids that collide");
 	}
 
 	private boolean begin(FrameType type, int streamId) {

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.frame;
 
+import java.util.Set;
+
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import io.rsocket.frame.FrameHeaderCodec;
@@ -47,6 +49,10 @@ final class RemoteStreams {
 
 	boolean isEmpty() {
 		return this.streams.isEmpty();
+	}
+
+	Set<Integer> ids() {
+		return this.streams.keySet();
 	}
 
 	boolean isOpen(int streamId) {

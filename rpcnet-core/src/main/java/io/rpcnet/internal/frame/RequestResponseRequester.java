@@ -1,6 +1,7 @@
 package io.rpcnet.internal.frame;
 
 import java.nio.channels.ClosedChannelException;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.IntSupplier;
 
@@ -117,8 +118,8 @@ public final class RequestResponseRequester implements StreamHandler {
 	}
 
 	@Override
-	public boolean handles(int streamId) {
-		return false;
+	public Set<Integer> handledStreams() {
+		return Set.of();
 	}
 
 	@Override

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.frame;
 
+import java.util.Set;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
@@ -85,8 +87,8 @@ public final class RequestResponseResponder implements StreamHandler {
 	}
 
 	@Override
-	public boolean handles(int streamId) {
-		return this.waiting.containsKey(streamId);
+	public Set<Integer> handledStreams() {
+		return this.waiting.keySet();
 	}
 
 	private void respond(int streamId, Payload request) {

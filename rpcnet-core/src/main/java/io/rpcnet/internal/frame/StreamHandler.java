@@ -1,5 +1,7 @@
 package io.rpcnet.internal.frame;
 
+import java.util.Set;
+
 import io.netty.buffer.ByteBuf;
 
 import io.rpcnet.internal.wire.BorrowedPayload;
@@ -37,9 +39,10 @@ interface StreamHandler {
 	void handle(int streamId, BorrowedPayload payload);
 
 	/**
-	 * Return whether the response to a request of the peer is still to be sent.
+	 * Return the streams of the peer whose response is still to be sent, without copying
+	 * them.
 	 */
-	boolean handles(int streamId);
+	Set<Integer> handledStreams();
 
 	/**
 	 * Return whether this handler has no open stream.

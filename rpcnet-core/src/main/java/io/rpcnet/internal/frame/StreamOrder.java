@@ -5,16 +5,22 @@ import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameType;
 
 /**
- * Rejects frames whose stream id is out of order or on the wrong side.
+ * Follows the stream ids of both sides, and rejects frames on a stream that cannot exist.
+ * <p>
+ * The requests of a correct peer may arrive in any order, and with gaps of any size: its
+ * threads take an id before they queue the frame, and a request that is cancelled in the
+ * queue is never sent. So a gap is no violation, only a reason to check the open streams
+ * for {@link StreamTable#hasCollisions() collisions}.
  *
  * @see "RSocket protocol 1.0, Stream Identifiers, and Handling the Unexpected"
  */
 final class StreamOrder {
 
-	/** A request that is cancelled before it is sent leaves out one id. */
-	private static final int USUAL_STEP = 2;
+	/** The number of requests from one check for collisions to the next, at least. */
+	static final int CHECK_INTERVAL = 100;
 
-	private static final int MAX_LEFT_OUT = 1000;
+	/** Each side uses every other id, so this step skips one id of the peer. */
+	private static final int SMALL_STEP = 4;
 
 	private static final int FIRST_ERROR_OF_CONNECTIONS = 0x101;
 
@@ -31,8 +37,10 @@ final class StreamOrder {
 	/** The newest stream that the peer has opened. */
 	private int lastRemote;
 
-	/** How many ids the peer has left out, beyond the usual. */
-	private int leftOut;
+	/** How many requests the peer has sent. */
+	private long requests;
+
+	private long nextCheck = CHECK_INTERVAL;
 
 	StreamOrder(boolean ofClient) {
 		this.ofClient = ofClient;
@@ -95,27 +103,43 @@ final class StreamOrder {
 		return this.lastRemote;
 	}
 
-	/**
-	 * Record a request of the peer if its stream id is the next one, or nearly so, as in
-	 * most cases.
-	 * @return false if {@link #advanceTo} has to decide
-	 */
-	boolean advanceToNext(int streamId) {
-		int step = streamId - this.lastRemote;
-		return step > 0 && step <= 2 * USUAL_STEP && advanceTo(streamId);
+	long requests() {
+		return this.requests;
 	}
 
 	/**
-	 * Record the newest stream of the peer. The ids must be nearly consecutive:
-	 * rsocket-java keeps streams in a hash table, and a peer that could choose any ids
-	 * could make all of them collide.
-	 * @return false if the peer has left out too many ids
+	 * Record a request of the peer if its stream id is the next one, or nearly so, as in
+	 * most cases.
+	 * @return whether the request is recorded
 	 */
-	boolean advanceTo(int streamId) {
-		int step = (streamId - this.lastRemote) / 2;
-		this.lastRemote = streamId;
-		this.leftOut = Math.max(0, this.leftOut + step - USUAL_STEP);
-		return this.leftOut <= MAX_LEFT_OUT;
+	boolean advanceToNext(int streamId) {
+		int step = streamId - this.lastRemote;
+		boolean next = step > 0 && step <= SMALL_STEP;
+		if (next) {
+			received(streamId);
+		}
+		return next;
+	}
+
+	/**
+	 * Record a request of the peer.
+	 */
+	void received(int streamId) {
+		this.lastRemote = Math.max(this.lastRemote, streamId);
+		this.requests++;
+	}
+
+	/**
+	 * Return whether to check for collisions now, which is due at intervals while most
+	 * ids of the peer are missing. Otherwise each collision has cost the peer thousands
+	 * of requests, and may be an accident.
+	 */
+	boolean pollCollisionCheck() {
+		boolean due = this.requests >= this.nextCheck && this.lastRemote > SMALL_STEP * this.requests;
+		if (due) {
+			this.nextCheck = this.requests + CHECK_INTERVAL;
+		}
+		return due;
 	}
 
 }

@@ -1,8 +1,11 @@
 package io.rpcnet.internal.frame;
 
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -25,6 +28,12 @@ final class StreamTable {
 
 	/** Memory that a fragment takes beside its bytes. */
 	private static final int FRAGMENT_OVERHEAD = 128;
+
+	/** The size of a hash table for 10,000 streams, the default limit. */
+	private static final int SLOTS = 1 << 15;
+
+	/** Ids that are not chosen to collide put about two streams into a slot, at most. */
+	private static final int MAX_STREAMS_PER_SLOT = 64;
 
 	private final FrameConnection connection;
 
@@ -109,7 +118,23 @@ final class StreamTable {
 
 	boolean isInUse(int streamId) {
 		return this.partial.containsKey(streamId) || this.remote.isOpen(streamId)
-				|| this.connection.dispatcher().handles(streamId);
+				|| this.connection.dispatcher().handledStreams().contains(streamId);
+	}
+
+	/**
+	 * Return whether many open streams of the peer share a slot of a hash table. The
+	 * tables here and in rsocket-java use the lowest bits of an id as its slot, and
+	 * search from there one by one, so each frame would cost the event loop a long
+	 * search.
+	 */
+	boolean hasCollisions() {
+		Set<Integer> open = new HashSet<>(this.remote.ids());
+		open.addAll(this.connection.dispatcher().handledStreams());
+		this.partial.keySet().stream().filter((streamId) -> !isLocal(streamId)).forEach(open::add);
+		int slots = Math.max(SLOTS, 2 * Integer.highestOneBit(open.size()));
+		Map<Integer, Integer> streamsBySlot = new HashMap<>();
+		open.forEach((streamId) -> streamsBySlot.merge(streamId % slots, 1, Integer::sum));
+		return streamsBySlot.values().stream().anyMatch((streams) -> streams > MAX_STREAMS_PER_SLOT);
 	}
 
 	/**

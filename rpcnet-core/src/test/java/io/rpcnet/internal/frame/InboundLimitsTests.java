@@ -306,7 +306,9 @@ class InboundLimitsTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void whenStreamIdsAreChosenToCollideThenCloses(CapturedOutput output) throws IOException {
-		this.peer.send(request(FrameType.REQUEST_RESPONSE, 1 << 16 | 1, false, 0, 10));
+		for (int i = 0; i < StreamOrder.CHECK_INTERVAL; i++) {
+			this.peer.send(request(FrameType.REQUEST_STREAM, i << 16 | 1, false, 0, 10));
+		}
 		assertThat(this.peer.isClosedByPeer()).isTrue();
 		assertThat(output).contains("stream ids");
 		assertOthersUndisturbed();

@@ -382,8 +382,9 @@ enum Attack {
 		void run(Victim victim, int times) throws IOException {
 			for (int i = 0; i < times; i++) {
 				try (RawPeer peer = victim.setUp()) {
-					byte[] first = request("never", 1, false, Unpooled.EMPTY_BUFFER);
-					sendUntilClosed(peer, RawPeer.join(first, request("never", 1 << 16 | 1, false, text(1))));
+					byte[][] requests = new byte[Victim.MAX_REQUESTS][];
+					Arrays.setAll(requests, (n) -> request("never", n << 16 | 1, false, Unpooled.EMPTY_BUFFER));
+					sendUntilClosed(peer, RawPeer.join(requests));
 					assertThat(peer.isClosedByPeer()).isTrue();
 				}
 			}

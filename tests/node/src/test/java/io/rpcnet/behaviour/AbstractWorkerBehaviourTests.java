@@ -23,6 +23,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.Bottleneck;
@@ -95,6 +96,31 @@ public abstract class AbstractWorkerBehaviourTests {
 			.untilAsserted(() -> assertThat(worker.listed()).extracting(Node::weight).containsExactly(101));
 		traffic.awaitNewCallsOn(worker);
 		traffic.assertExecutedExactlyOnce();
+	}
+
+	@Test
+	void whenManyThreadsMixAllModelsThenEachCallIsExecutedOnce() {
+		assumeThat(this.cluster.isHttp()).as("HTTP has no stream ids").isFalse();
+		Scheduler threads = Schedulers.newBoundedElastic(8, Integer.MAX_VALUE, "mixed-caller");
+		Mono<List<String>> calls = Flux.range(0, 40)
+			.flatMap((burst) -> callAllModelsAtOnce().subscribeOn(threads), 8)
+			.collectList();
+		List<String> ids = calls.doFinally((signal) -> threads.dispose()).block(SOON);
+		Awaitility.await().atMost(SOON).until(() -> ids.stream().allMatch(this.cluster.ledger()::isFinished));
+		assertThat(ids).map(this.cluster.ledger()::executions)
+			.containsOnly(List.of(this.cluster.sharedWorker().name()));
+	}
+
+	// A request-response call gets its stream id last, and overtakes the ids of the
+	// others
+	private Flux<String> callAllModelsAtOnce() {
+		Flux<Model> others = Flux.just(Model.ONE_WAY, Model.STREAM, Model.CHANNEL).repeat(19);
+		return others.startWith(Model.REQUEST_RESPONSE).flatMap(this::call);
+	}
+
+	private Mono<String> call(Model model) {
+		String id = this.cluster.ledger().newId(model);
+		return model.call(this.cluster.client(Jobs.class), id, Mono.empty()).thenReturn(id);
 	}
 
 	@ParameterizedTest
@@ -221,10 +247,11 @@ public abstract class AbstractWorkerBehaviourTests {
 	}
 
 	private void assertOnlySharedWorkerGetsCalls() {
-		List<String> ids = Flux.fromArray(this.cluster.models()).repeat(20).concatMap((model) -> {
-			String id = this.cluster.ledger().newId(model);
-			return model.call(this.cluster.client(Jobs.class), id, Mono.empty()).thenReturn(id);
-		}).collectList().block(SOON);
+		List<String> ids = Flux.fromArray(this.cluster.models())
+			.repeat(20)
+			.concatMap(this::call)
+			.collectList()
+			.block(SOON);
 		Awaitility.await().atMost(SOON).until(() -> ids.stream().allMatch(this.cluster.ledger()::isFinished));
 		assertThat(ids).flatMap(this.cluster.ledger()::executions).containsOnly(this.cluster.sharedWorker().name());
 	}
