@@ -38,12 +38,6 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 
 	private static final int MAX_INCARNATION = 1 << 30;
 
-	/**
-	 * The incarnation that released versions report for members that have left, but never
-	 * for others.
-	 */
-	private static final int LEFT_BEHIND = -1;
-
 	/** A record of a namespace that does not exist, which the engine ignores. */
 	private static final Externalizable IGNORED_RECORD = ignoredRecord();
 
@@ -174,9 +168,6 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 		if (this.knownMembers == null || this.subject == null || this.status == null) {
 			return null;
 		}
-		if (this.incarnation == LEFT_BEHIND) {
-			return KnownMembers.UNREPORTED;
-		}
 		return this.knownMembers.admit(this.gossiper, this.correlationId, this.subject, this.status, this.incarnation);
 	}
 
@@ -206,8 +197,7 @@ final class ValueReader extends ByteBufInputStream implements ObjectInput {
 	@Override
 	public int readInt() throws IOException {
 		int value = super.readInt();
-		int least = (this.outer == WireKind.RECORD && this.status != MemberStatus.ALIVE) ? LEFT_BEHIND : 0;
-		if (value < least || value > greatestInt()) {
+		if (value < 0 || value > greatestInt()) {
 			throw new MalformedMessageException("number %d within %s".formatted(value, this.outer));
 		}
 		this.incarnation = value;

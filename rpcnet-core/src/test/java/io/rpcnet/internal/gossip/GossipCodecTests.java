@@ -16,7 +16,6 @@ import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.transport.api.Message;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -147,24 +146,9 @@ class GossipCodecTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "SUSPECT", "LEAVING" })
-	void recordOfReleasedVersionsAboutALeftMemberIsRejected(MemberStatus status) throws Exception {
+	@EnumSource(names = { "ALIVE", "SUSPECT", "LEAVING" })
+	void whenIncarnationIsNegativeThenMalformed(MemberStatus status) throws Exception {
 		Object record = GossipFrames.make("membership.MembershipRecord", alice, status, -1);
-		Message gossiped = Message.withData(record).qualifier("sc/membership/gossip").build();
-		ByteBuf sync = Unpooled.wrappedBuffer(encode(
-				GossipFrames.message("sc/membership/sync", GossipFrames.make("membership.SyncData", List.of(record)))));
-		ValueReader reader = reader(sync);
-		assertThat(MembershipRecords.of(GossipCodec.decode(sync, reader)).members()).doesNotContain(alice);
-		assertThat(reader.objection()).isNull();
-		assertThat(isAccepted("sc/gossip/req", GossipFrames.make("gossip.GossipRequest",
-				List.of(GossipFrames.make("gossip.Gossip", "id-a", gossiped, 7L)), "id-b")))
-			.isFalse();
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "ALIVE, -1", "SUSPECT, -2", "LEAVING, -2" })
-	void whenIncarnationIsNegativeThenMalformed(MemberStatus status, int incarnation) throws Exception {
-		Object record = GossipFrames.make("membership.MembershipRecord", alice, status, incarnation);
 		assertMalformed(encode(
 				GossipFrames.message("sc/membership/sync", GossipFrames.make("membership.SyncData", List.of(record)))));
 	}
