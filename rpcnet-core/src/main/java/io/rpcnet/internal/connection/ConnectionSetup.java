@@ -59,11 +59,9 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 	}
 
 	private void follow(ConnectionSetupPayload setup, FrameConnection connection, @Nullable DirectorLink link) {
-		// The first typed clients take notices, but do not ask. Their early KEEPALIVE
-		// identifies them
-		Mono<Void> takesNotices = DrainNotice.isRequested(setup.sliceMetadata()) ? Mono.empty()
-				: connection.earlyKeepalive();
-		takesNotices.subscribe(null, null, () -> this.notices.add(connection, link != null));
+		if (DrainNotice.isRequested(setup.sliceMetadata())) {
+			this.notices.add(connection, link != null);
+		}
 		if (NodeReadiness.isRequested(setup.sliceMetadata())) {
 			this.readiness.add(connection, IntendedMemberCheck.decode(setup.sliceMetadata()) != null);
 		}

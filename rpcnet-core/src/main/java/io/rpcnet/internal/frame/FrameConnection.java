@@ -411,14 +411,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		return this.channel.remoteAddress();
 	}
 
-	/**
-	 * Return a signal that the client sent KEEPALIVE right after SETUP.
-	 * @return as {@link EarlyKeepalive#seen()}
-	 */
-	public Mono<Void> earlyKeepalive() {
-		return this.limits.earlyKeepalive();
-	}
-
 	@Override
 	public Mono<Void> onClose() {
 		// Each subscriber listens to the channel itself, so that no other subscriber can

@@ -13,7 +13,6 @@ import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -53,8 +52,6 @@ final class InboundLimits {
 
 	private final boolean ofClient;
 
-	private final EarlyKeepalive earlyKeepalive = new EarlyKeepalive(System::nanoTime);
-
 	private final SetupLimits setup;
 
 	private final int harmlessLength;
@@ -73,16 +70,9 @@ final class InboundLimits {
 		this.streams = streams;
 		this.limits = limits;
 		this.ofClient = limits.areOfClient();
-		this.setup = new SetupLimits(limits, this.earlyKeepalive);
+		this.setup = new SetupLimits(limits);
 		this.begun = this.ofClient;
 		this.harmlessLength = FrameShape.HEADER + Math.min(limits.maxPayload(), limits.maxMetadata());
-	}
-
-	/**
-	 * Return a signal for clients that want drain notices but do not ask for them.
-	 */
-	Mono<Void> earlyKeepalive() {
-		return this.earlyKeepalive.seen();
 	}
 
 	/**
@@ -351,9 +341,6 @@ final class InboundLimits {
 	}
 
 	private boolean admitOther(ByteBuf frame, FrameType type) {
-		if (type == FrameType.KEEPALIVE) {
-			this.earlyKeepalive.received(frame);
-		}
 		int length = frame.readableBytes() - FrameShape.HEADER;
 		if (length <= this.limits.maxMetadata()) {
 			return true;

@@ -14,10 +14,9 @@ import io.rpcnet.internal.wire.WireErrors;
  * Checks SETUP against {@link FrameLimits}.
  *
  * @param limits the limits
- * @param earlyKeepalive recognizes clients of the first version
  * @see "RSocket protocol 1.0, SETUP Frame"
  */
-record SetupLimits(FrameLimits limits, EarlyKeepalive earlyKeepalive) {
+record SetupLimits(FrameLimits limits) {
 
 	private static final int VERSION_BYTES = Integer.BYTES;
 
@@ -42,7 +41,6 @@ record SetupLimits(FrameLimits limits, EarlyKeepalive earlyKeepalive) {
 			return new InvalidSetupException(WireErrors.data(new RpcException(RpcStatus.INVALID_ARGUMENT,
 					"SETUP specifies no keepalive: interval and max lifetime must be at least 1 ms."), null));
 		}
-		this.earlyKeepalive.setUp(interval);
 		frame.setInt(start + KEEPALIVE_POSITION, Math.max(interval, SHORTEST_KEEPALIVE));
 		boolean tooLong = FrameShape.setupBodyLength(frame, flags) > this.limits.maxMetadata();
 		return tooLong ? new RejectedSetupException(WireErrors.data(this.limits.tooMuchMetadata("SETUP"), null)) : null;

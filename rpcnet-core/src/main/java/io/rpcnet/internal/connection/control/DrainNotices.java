@@ -16,8 +16,8 @@ import io.rpcnet.internal.frame.FrameConnection;
 
 /**
  * Tells connected clients that this node drains, including those that connect during the
- * drain. Also asks single clients to replace their connection. Only clients that are
- * known to accept notices get any. Thread-safe.
+ * drain. Also asks single clients to replace their connection. Only clients that ask in
+ * SETUP get any. Thread-safe.
  *
  * @see DrainNotice
  */

@@ -81,6 +81,21 @@ class DrainNoticesTests {
 		loops.close();
 	}
 
+	@Test
+	void typedClientAsksForNotices() {
+		EventLoops loops = new EventLoops("test-client", 1);
+		try (TestListener listener = new TestListener(null)) {
+			RSocket client = TestConnections.factory(() -> loops, () -> null, "application/cbor", SOON, SOON, 1024)
+				.connect(listener.address())
+				.block(SOON);
+			listener.notices().begin(() -> SOON);
+			assertThat(NoticeReader.of(client).draining().toFuture()).succeedsWithin(SOON);
+		}
+		finally {
+			loops.close();
+		}
+	}
+
 	@ParameterizedTest
 	@MethodSource
 	void onlyWhoWantsToKnowIsTold(byte[] setup, boolean told) throws IOException {
@@ -116,16 +131,13 @@ class DrainNoticesTests {
 	static Stream<Arguments> onlyWhoWantsToKnowIsTold() {
 		byte[] keepalive = RawPeer
 			.framed(KeepAliveFrameCodec.encode(FrameAllocator.INSTANCE, true, 0, Unpooled.EMPTY_BUFFER));
-		byte[] keepaliveWithData = RawPeer
-			.framed(KeepAliveFrameCodec.encode(FrameAllocator.INSTANCE, true, 0, Unpooled.wrappedBuffer(new byte[1])));
 		byte[] plain = setUp(new byte[0]);
 		return Stream.of(Arguments.of(Named.of("no metadata", plain), false),
 				Arguments.of(Named.of("other metadata", setUp(new byte[] { 1 })), false),
 				Arguments.of(Named.of("asks", setUp(ByteBufUtil.getBytes(DrainNotice.encodeRequest()))), true),
 				Arguments.of(Named.of("asks and says more", setUp(ByteBufUtil.getBytes(DrainNoticeTests.entry(3)))),
 						true),
-				Arguments.of(Named.of("typed client that does not ask", RawPeer.join(plain, keepalive)), true),
-				Arguments.of(Named.of("keepalive with data", RawPeer.join(plain, keepaliveWithData)), false));
+				Arguments.of(Named.of("sends KEEPALIVE at once", RawPeer.join(plain, keepalive)), false));
 	}
 
 	private static byte[] setUp(byte[] metadata) {
