@@ -149,18 +149,10 @@ public final class MethodAwareSelector implements NodeSelector {
 	}
 
 	@Override
-	public Mono<Boolean> checkUnexecuted(NodeConnection called, boolean told) {
+	public Mono<Void> methodMissing(NodeConnection called) {
 		KnownMethods known = called.methods();
 		if (known == null || called.directors() != null) {
-			return Mono.just(told);
-		}
-		List<NodeConnection> all = this.workers.candidates().all();
-		if (!told) {
-			// The others are probably also of an earlier version
-			all.forEach(MethodAwareSelector::ask);
-			return known.ask()
-				.then(Mono.defer(() -> known.isMissing(this.method) ? findFit(Map.of(), called).thenReturn(true)
-						: Mono.just(false)));
+			return Mono.empty();
 		}
 		if (this.workers.isFixed()) {
 			// It may be a director, which only lacks the method for now
@@ -169,7 +161,8 @@ public final class MethodAwareSelector implements NodeSelector {
 		else {
 			known.reject(this.method);
 		}
-		return all.stream().anyMatch(this::isFit) ? Mono.just(true) : findFit(Map.of(), called).thenReturn(true);
+		return this.workers.candidates().all().stream().anyMatch(this::isFit) ? Mono.empty()
+				: findFit(Map.of(), called);
 	}
 
 	@Override

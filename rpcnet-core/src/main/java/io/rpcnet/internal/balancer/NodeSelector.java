@@ -87,16 +87,12 @@ public interface NodeSelector {
 	Mono<NodeConnection> pickOrWait(Map<String, String> tags, Set<String> rejecting, @Nullable String affinity);
 
 	/**
-	 * Find out whether a call was not executed that a node has responded with
-	 * UNIMPLEMENTED. Either the node lacks the method, or its handler has failed this
-	 * way.
+	 * Record that a node has rejected a call because it does not have the method.
 	 * @param called the node that has responded
-	 * @param told whether it has reported that the call was not executed
-	 * @return whether the call was certainly not executed, as soon as it is known which
-	 * node can take it instead
+	 * @return completes as soon as it is known which node can take the call instead
 	 */
-	default Mono<Boolean> checkUnexecuted(NodeConnection called, boolean told) {
-		return Mono.just(told);
+	default Mono<Void> methodMissing(NodeConnection called) {
+		return Mono.empty();
 	}
 
 	/**

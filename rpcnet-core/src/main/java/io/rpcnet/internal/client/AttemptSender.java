@@ -221,14 +221,14 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		this.attempt.release();
 		boolean unexecuted = WireErrors.isRejectedUnexecuted(failure);
 		NodeConnection called = this.attempt.chosen();
-		if (isOver() || called == null || !RetryClassifier.mayLackMethod(this.call, failure)) {
+		if (isOver() || called == null || !RetryClassifier.lacksMethod(this.call, failure)) {
 			retryOrFail(failure, unexecuted);
 			return;
 		}
 		this.call.clientMethod()
 			.selector()
-			.checkUnexecuted(called, unexecuted)
-			.subscribe((certain) -> retryOrFail(failure, certain), (ex) -> fail(failure));
+			.methodMissing(called)
+			.subscribe(null, (ex) -> fail(failure), () -> retryOrFail(failure, unexecuted));
 	}
 
 	private void retryOrFail(Throwable failure, boolean unexecuted) {

@@ -59,9 +59,9 @@ final class RetryClassifier {
 		return !call.isBroadcast() && !call.isSettled() && WireErrors.isRejectedUnexecuted(failure);
 	}
 
-	/** Return whether a failure may mean that the node does not have the method. */
-	static boolean mayLackMethod(ClientCall call, Throwable failure) {
-		return WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED) && !call.isBroadcast() && !call.isSettled();
+	/** Return whether a node has rejected a call because it does not have the method. */
+	static boolean lacksMethod(ClientCall call, Throwable failure) {
+		return WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED) && isRejected(call, failure);
 	}
 
 	/** Return whether a call may be retried although a node may be executing it. */

@@ -10,12 +10,9 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.RouteMetadata;
-import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * Requests the built-in contract {@code rpcnet.Catalog} of another node. Nodes of earlier
- * versions have only its {@code services} method, whose response has the same form, but
- * describes all contracts in full.
+ * Requests the built-in contract {@code rpcnet.Catalog} of another node.
  *
  * @param sender sends a request with a route and a payload, over the connection and with
  * the identity that the caller chooses
@@ -46,11 +43,7 @@ public record CatalogRequests(BiFunction<String, byte[], Mono<byte[]>> sender) {
 	}
 
 	private Mono<byte[]> request(String route, byte[] argument) {
-		return Mono.defer(() -> this.sender.apply(route, argument))
-			.onErrorResume(
-					(failure) -> WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED)
-							|| (failure instanceof RpcException decoded && decoded.status() == RpcStatus.UNIMPLEMENTED),
-					(earlierVersion) -> this.sender.apply("rpcnet.Catalog.services", new byte[0]));
+		return Mono.defer(() -> this.sender.apply(route, argument));
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.rpcnet.client;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -145,7 +144,6 @@ class MissingMethodTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void whatAHandlerFailsAsUnimplementedIsExecutedOnce() {
 		joinNewer();
 		nodes.join("newer-2", newer, Map.of(), CONTRACT);
@@ -153,45 +151,12 @@ class MissingMethodTests {
 		assertThat(failed).hasValue(1);
 	}
 
-	@Test
-	@Tag("slow")
-	void nodeOfAnEarlierVersionIsAskedForItsMethods() throws Exception {
-		try (EarlierNode earlier = new EarlierNode(CONTRACT, "place")) {
-			for (int i = 0; i < 5; i++) {
-				nodes.membership().join(FixedMembership.node("earlier-" + i, earlier.address(), Map.of(), CONTRACT));
-			}
-			joinNewer();
-			for (int i = 0; i < 30; i++) {
-				assertThat(this.orders.cancel("1").block(SOON)).isEqualTo("cancelled 1");
-				this.orders.note("n").block(SOON);
-			}
-			Awaitility.await().atMost(SOON).until(() -> noted.size() == 30);
-		}
-	}
-
-	// A director forwards contracts that it does not list
-	@ParameterizedTest
-	@Tag("slow")
-	@ValueSource(strings = { CONTRACT, "other.Contract" })
-	void whatAnEarlierVersionMayHaveExecutedIsNotRepeated(String listed) throws Exception {
-		try (EarlierNode earlier = new EarlierNode(listed, "cancel")) {
-			nodes.membership().join(FixedMembership.node("earlier", earlier.address(), Map.of(), CONTRACT));
-			joinNewer();
-			List<String> answers = new ArrayList<>();
-			Awaitility.await().atMost(SOON).until(() -> {
-				answers.add(this.orders.cancel("1").onErrorReturn("failed").block(SOON));
-				return earlier.calls() > 0;
-			});
-			assertThat(answers).last().isEqualTo("failed");
-		}
-	}
-
 	@ParameterizedTest
 	@Tag("slow")
 	@NullSource
 	@ValueSource(strings = "{\"contracts\":[{\"name\":\"other.Contract\",\"methods\":[{\"name\":\"note\"}]}]}")
 	void whoDoesNotTellTheMethodsOfAContractGetsOneWayCallsAsWell(@Nullable String catalog) throws Exception {
-		try (EarlierNode other = new EarlierNode(catalog)) {
+		try (ForeignServer other = new ForeignServer(catalog)) {
 			nodes.membership().join(FixedMembership.node("other", other.address(), Map.of(), CONTRACT));
 			this.orders.note("n").block(SOON);
 			Awaitility.await().atMost(SOON).until(() -> other.calls() == 1);

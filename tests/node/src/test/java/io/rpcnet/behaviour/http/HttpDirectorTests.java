@@ -134,10 +134,10 @@ class HttpDirectorTests {
 	}
 
 	@Test
-	void workerOfAnEarlierVersionIsDescribedByItsWholeCatalog() {
-		try (ScriptedWorker earlier = new ScriptedWorker(
-				Map.of("rpcnet.Catalog.services", ScriptedWorker.catalog("echo")))) {
-			this.region.join(earlier.address(), Stock.CONTRACT);
+	void numbersReachTheWorkerAsTheyWereWritten() {
+		try (ScriptedWorker worker = new ScriptedWorker(
+				Map.of("rpcnet.Catalog.contract", ScriptedWorker.catalog("echo")))) {
+			this.region.join(worker.address(), Stock.CONTRACT);
 			awaitWorkers(1);
 			assertThat(this.http.post(STOCK + "echo", "{\"b\":1.10,\"a\":1e400}").body()).isEqualTo("[1e400,1.10]");
 		}

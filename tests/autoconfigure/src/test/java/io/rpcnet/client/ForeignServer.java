@@ -15,10 +15,9 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.internal.wire.CallMetadata;
 
 /**
- * A node whose errors do not say whether a call was executed, as in versions before this.
- * It lists one method in its catalog, and fails every call as unimplemented.
+ * A plain RSocket server with a given catalog, which counts one-way calls.
  */
-final class EarlierNode implements RSocket, AutoCloseable {
+final class ForeignServer implements RSocket, AutoCloseable {
 
 	private final @Nullable String catalog;
 
@@ -27,21 +26,10 @@ final class EarlierNode implements RSocket, AutoCloseable {
 	private final CloseableChannel server;
 
 	/**
-	 * Start a node.
-	 * @param contract the contract that it exports
-	 * @param method the only method of the contract
+	 * Start a server.
+	 * @param catalog the response of {@code rpcnet.Catalog.methods}, or null for none
 	 */
-	EarlierNode(String contract, String method) {
-		this("""
-				{"contracts": [{"name": "%s", "version": 1, "methods": [{"name": "%s", "request": {"name": "x"}}]}]}"""
-			.formatted(contract, method));
-	}
-
-	/**
-	 * Start a node.
-	 * @param catalog its answer to who asks for its methods, or null if it has none
-	 */
-	EarlierNode(@Nullable String catalog) {
+	ForeignServer(@Nullable String catalog) {
 		this.catalog = catalog;
 		this.server = RSocketServer.create((setup, socket) -> Mono.just(this))
 			.bindNow(TcpServerTransport.create("127.0.0.1", 0));
@@ -51,7 +39,7 @@ final class EarlierNode implements RSocket, AutoCloseable {
 		return "127.0.0.1:" + this.server.address().getPort();
 	}
 
-	/** Return how many calls it has got, without those for its catalog. */
+	/** Return the number of one-way calls that have arrived. */
 	int calls() {
 		return this.calls.get();
 	}
@@ -60,11 +48,8 @@ final class EarlierNode implements RSocket, AutoCloseable {
 	public Mono<Payload> requestResponse(Payload payload) {
 		String route = CallMetadata.decodeRoute(payload.sliceMetadata());
 		payload.release();
-		if (route.equals("rpcnet.Catalog.services") && this.catalog != null) {
+		if (route.equals("rpcnet.Catalog.methods") && this.catalog != null) {
 			return Mono.just(DefaultPayload.create(this.catalog));
-		}
-		if (!route.startsWith("rpcnet.")) {
-			this.calls.incrementAndGet();
 		}
 		return Mono.error(new CustomRSocketException(0x305,
 				"""
