@@ -45,9 +45,7 @@ final class DirectorSearch {
 			.toArray();
 		update(Set.copyOf(ids),
 				connections.stream().flatMap((director) -> director.ids().stream()).collect(Collectors.toSet()));
-		// Directors of earlier versions announce nothing, so there may be more
-		boolean complete = !this.announced.isEmpty() && this.reached.containsAll(this.announced);
-		if (complete || sharing.length == 0 || this.attempts == MAX_ATTEMPTS) {
+		if (this.reached.containsAll(this.announced) || sharing.length == 0 || this.attempts == MAX_ATTEMPTS) {
 			return OptionalInt.empty();
 		}
 		// In turn, because the connections may have different addresses

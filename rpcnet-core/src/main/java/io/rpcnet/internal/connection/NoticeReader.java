@@ -121,7 +121,7 @@ public final class NoticeReader implements RSocket {
 	/**
 	 * Return what the director at the other end announces.
 	 * @return the last announcement and all later ones. Emits nothing if the server is
-	 * not a director, or a director of an earlier version. Never completes
+	 * not a director. Never completes
 	 */
 	public Flux<Attachment.Confirmation> directors() {
 		return this.directors.asFlux();

@@ -43,17 +43,16 @@ class DirectorSearchTests {
 	}
 
 	@Test
-	void whenDirectorsAnnounceNothingThenTheSearchEndsUntilOneRestarts() {
-		assertThat(attempts(Set.of(), "a", "a", "a")).hasSize(DirectorSearch.MAX_ATTEMPTS);
+	void pausesGrowUpToALimit() {
+		assertThat(this.search.pause()).isEqualTo(DirectorSearch.FIRST_PAUSE);
+		attempts(Set.of("a", "b"), "a", "a", "a");
 		assertThat(this.search.pause()).isEqualTo(Duration.ofSeconds(15));
-		assertThat(attempts(Set.of(), "a", "a", "a")).isEmpty();
-		assertThat(attempts(Set.of(), "b", "b", "b")).hasSize(DirectorSearch.MAX_ATTEMPTS);
 	}
 
 	/** Return the connection of each attempt, if no attempt reaches another director. */
 	private List<Integer> attempts(Set<String> announced, String... reached) {
 		List<Confirmation> connections = Stream.of(reached)
-			.map((director) -> new Confirmation(director, Math.max(1, announced.size()), announced))
+			.map((director) -> new Confirmation(director, announced.size(), announced))
 			.toList();
 		return Stream.generate(() -> this.search.next(connections))
 			.limit(1000)

@@ -42,9 +42,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SpreadConnectionsTests {
 
-	/** Servers that start so far apart can be told apart by their uptime. */
-	private static final Duration DISTINCT_UPTIME = Duration.ofSeconds(4);
-
 	private static final String[] DIRECTOR = { "--rpcnet.node.role=director", "--rpcnet.director.forward=other.*" };
 
 	@RegisterExtension
@@ -176,20 +173,6 @@ class SpreadConnectionsTests {
 			.filter((meter) -> meter instanceof Timer && "spread.Counter".equals(meter.getId().getTag("service")))
 			.mapToLong((meter) -> ((Timer) meter).count())
 			.sum();
-	}
-
-	// Servers that are not directors announce nothing, like directors of earlier versions
-	@Test
-	@Tag("slow")
-	void whenServersAnnounceNothingThenTheyAreToldApartByTheirUptime() {
-		ConfigurableApplicationContext first = this.nodes.start(Server.class, "--rpcnet.cluster.enabled=false");
-		Counter counter = connectTo(first);
-		await(() -> this.balancer.accepted() > 3
-				&& System.currentTimeMillis() - first.getStartupDate() > DISTINCT_UPTIME.toMillis());
-		ConfigurableApplicationContext second = this.nodes.start(Server.class, "--rpcnet.cluster.enabled=false");
-		this.balancer.leadTo(port(second));
-		await(() -> counter.process() == second.getBean(CounterService.class).process());
-		await(() -> connections(first) == 2 && connections(second) == 1);
 	}
 
 	private Counter connectTo(ConfigurableApplicationContext server) {

@@ -37,8 +37,6 @@ public final class DirectorNodes extends PollingMembership {
 
 	private final @Nullable Duration maxWait;
 
-	private final DirectorIdentities identities = new DirectorIdentities();
-
 	private volatile Map<String, String> hosts = Map.of();
 
 	private volatile @Nullable String obstacle;
@@ -116,10 +114,6 @@ public final class DirectorNodes extends PollingMembership {
 	 */
 	public @Nullable Duration maxWait() {
 		return this.maxWait;
-	}
-
-	public DirectorIdentities identities() {
-		return this.identities;
 	}
 
 	/** Return the name whose certificate a director must have. */

@@ -340,7 +340,8 @@ public final class NodeConnection {
 	}
 
 	private Flux<Confirmation> identify(RSocket opened) {
-		return (this.directors != null) ? this.directors.identities().of(opened) : Flux.empty();
+		return (this.directors != null)
+				? NoticeReader.of(opened).directors().takeUntilOther(opened.onClose().onErrorComplete()) : Flux.empty();
 	}
 
 	private void identified(RSocket opened, Confirmation director) {
