@@ -82,7 +82,7 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 		@Override
 		public Mono<DirectorLinks> start(ServerTransport.ConnectionAcceptor turned) {
 			return Mono.fromSupplier(() -> new DirectorLinks(AttachedRpcServer.this.settings, turned,
-					AttachedRpcServer.this.description.encoder(), AttachedRpcServer.this.setup.notices()));
+					AttachedRpcServer.this.description.encoder()));
 		}
 
 	}

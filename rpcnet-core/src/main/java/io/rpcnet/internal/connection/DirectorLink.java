@@ -89,7 +89,7 @@ final class DirectorLink {
 		if (this.confirmation == null) {
 			this.links.rejected(this,
 					"it has not responded. Check that 'rpcnet.node.attach-to' specifies its RPC port, not the "
-							+ "gossip port. Directors of earlier versions do not accept attached workers");
+							+ "gossip port");
 			this.connection.dispose();
 		}
 	}
@@ -176,16 +176,10 @@ final class DirectorLink {
 
 	/** Send the description of this worker, if the director has another one. */
 	synchronized void describe(byte[] current) {
-		if (takesChanges() && !Arrays.equals(current, this.description)) {
+		if (isConfirmed() && !Arrays.equals(current, this.description)) {
 			this.description = current;
 			ControlFrames.push(this.connection, Attachment.encodeDescription(current));
 		}
-	}
-
-	/** Return whether the director takes changes, and keeps a worker that drains. */
-	boolean takesChanges() {
-		Attachment.Confirmation known = this.confirmation;
-		return known != null && !known.ids().isEmpty();
 	}
 
 	/** Return what the director has announced last. Only valid once it has confirmed. */

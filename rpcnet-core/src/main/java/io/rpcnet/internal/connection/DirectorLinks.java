@@ -22,7 +22,6 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.internal.connection.control.Attachment;
-import io.rpcnet.internal.connection.control.DrainNotices;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -64,8 +63,6 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 
 	private final Supplier<byte[]> description;
 
-	private final DrainNotices notices;
-
 	private final DirectorAddresses addresses;
 
 	private final EventExecutor timer;
@@ -88,9 +85,6 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 
 	private boolean connecting;
 
-	/** Whether a director was met that would not keep this worker while it drains. */
-	private volatile boolean earlierDirector;
-
 	private @Nullable ScheduledFuture<?> attempt;
 
 	private volatile boolean disposed;
@@ -101,11 +95,10 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 	 * @param description returns what the worker tells about itself
 	 */
 	DirectorLinks(AttachedRpcServer.Settings settings, ServerTransport.ConnectionAcceptor acceptor,
-			Supplier<byte[]> description, DrainNotices notices) {
+			Supplier<byte[]> description) {
 		this.settings = settings;
 		this.acceptor = acceptor;
 		this.description = description;
-		this.notices = notices;
 		this.addresses = new DirectorAddresses(settings.directors());
 		this.timer = settings.loops().group().next();
 		execute(this::connect);
@@ -136,10 +129,7 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 
 	private void connect() {
 		this.attempt = null;
-		if (this.notices.isDraining() && this.earlierDirector) {
-			connectSoon();
-		}
-		else if (!this.connecting && !this.disposed) {
+		if (!this.connecting && !this.disposed) {
 			this.connecting = true;
 			Mono.fromCallable(this.addresses::next)
 				.subscribeOn(RpcScheduler.BACKGROUND.get())
@@ -194,7 +184,6 @@ final class DirectorLinks implements Closeable, AbstractRpcServer.Endpoint {
 			logger.info("Attached to the director at {}, {} of {}", link.connection().remoteAddress(), size(),
 					link.confirmation().directors());
 		}
-		this.earlierDirector = this.current.values().stream().anyMatch((each) -> !each.takesChanges());
 		describe();
 		execute(() -> {
 			this.backoff = new Backoff();

@@ -295,17 +295,6 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	}
 
 	/**
-	 * Tell the connection of an attached worker how to count the calls of its user.
-	 * @param connection a connection from this factory
-	 * @param inFlight returns the number of in-flight calls
-	 */
-	public static void countCalls(RSocket connection, IntSupplier inFlight) {
-		if (connection instanceof WorkerLink.Lease lease) {
-			lease.countCalls(inFlight);
-		}
-	}
-
-	/**
 	 * Is notified whether the server of a connection is unresponsive.
 	 */
 	@FunctionalInterface

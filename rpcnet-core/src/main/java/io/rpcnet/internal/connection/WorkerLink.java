@@ -1,10 +1,8 @@
 package io.rpcnet.internal.connection;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.IntSupplier;
 
 import io.netty.buffer.ByteBuf;
 import io.rsocket.RSocket;
@@ -25,12 +23,7 @@ import io.rpcnet.internal.frame.FrameConnection;
  */
 public final class WorkerLink {
 
-	private static final Duration IDLE_CHECK = Duration.ofMillis(250);
-
 	private final FrameConnection connection;
-
-	/** False for a worker of an earlier version. */
-	private final boolean takesNotices;
 
 	private final Set<Lease> leases = new HashSet<>();
 
@@ -45,15 +38,9 @@ public final class WorkerLink {
 
 	private boolean retired;
 
-	private boolean expired;
-
-	/**
-	 * Create a link, which is not confirmed yet.
-	 * @param request the worker's SETUP
-	 */
-	public WorkerLink(FrameConnection connection, Attachment request) {
+	/** Create a link, which is not confirmed yet. */
+	public WorkerLink(FrameConnection connection) {
 		this.connection = connection;
-		this.takesNotices = request.replacing() != null;
 	}
 
 	/**
@@ -69,7 +56,7 @@ public final class WorkerLink {
 				this.socket = opened;
 				this.announced = confirmation;
 			}
-			opened.notices().expiring().subscribe(null, null, () -> askForSuccessor(listener));
+			opened.notices().expiring().subscribe(null, null, this::askForSuccessor);
 			closeIfUnused();
 		}).then();
 	}
@@ -80,38 +67,12 @@ public final class WorkerLink {
 			listener.described(description);
 		}
 		else if (DrainNotice.isExpiry(notice)) {
-			if (this.takesNotices) {
-				leave(listener);
-			}
-			else {
-				leaveWhenIdle(listener);
-			}
-		}
-		// Later versions send their state in the description, also when they resume
-		else if (!this.takesNotices && DrainNotice.decode(notice) != null) {
 			leave(listener);
 		}
 	}
 
-	private void askForSuccessor(Listener listener) {
-		if (this.takesNotices) {
-			ControlFrames.push(this.connection, DrainNotice.encodeExpiry());
-		}
-		else {
-			leaveWhenIdle(listener);
-		}
-	}
-
-	// An earlier version opens a successor only after this link has closed
-	private void leaveWhenIdle(Listener listener) {
-		if (!this.expired) {
-			this.expired = true;
-			this.connection.timer().repeat(() -> {
-				if (currentLeases().stream().allMatch(Lease::isIdle)) {
-					leave(listener);
-				}
-			}, 0, IDLE_CHECK.toNanos());
-		}
+	private void askForSuccessor() {
+		ControlFrames.push(this.connection, DrainNotice.encodeExpiry());
 	}
 
 	private void leave(Listener listener) {
@@ -162,7 +123,7 @@ public final class WorkerLink {
 
 	/** Tell the worker which directors there are, if that has changed. */
 	public synchronized void announce(Attachment.Confirmation directors) {
-		if (this.takesNotices && this.announced != null && !directors.equals(this.announced)) {
+		if (this.announced != null && !directors.equals(this.announced)) {
 			this.announced = directors;
 			ControlFrames.push(this.connection, directors.encode());
 		}
@@ -201,24 +162,14 @@ public final class WorkerLink {
 	}
 
 	/** The connection as one of its users sees it. */
-	final class Lease extends RequesterRSocket {
+	private final class Lease extends RequesterRSocket {
 
 		private final Sinks.Empty<Void> released = Sinks.empty();
-
-		private volatile IntSupplier inFlight = () -> 1;
 
 		private volatile boolean disposed;
 
 		private Lease(RequesterRSocket shared) {
 			super(shared);
-		}
-
-		void countCalls(IntSupplier inFlight) {
-			this.inFlight = inFlight;
-		}
-
-		private boolean isIdle() {
-			return this.inFlight.getAsInt() == 0;
 		}
 
 		@Override

@@ -3,7 +3,6 @@ package io.rpcnet.internal.forward;
 import java.net.ConnectException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
@@ -143,9 +142,8 @@ public final class AttachedWorkers implements Attachments {
 				connection.sendErrorAndClose(new RejectedSetupException(Attachment.KNOWN));
 				return;
 			}
-			Set<String> replacing = request.replacing();
-			boolean planned = replacing != null && replacing.contains(confirmation.director());
-			new Attached(this.members, new WorkerLink(connection, request), node).open(this.directors, planned);
+			boolean planned = request.replacing().contains(confirmation.director());
+			new Attached(this.members, new WorkerLink(connection), node).open(this.directors, planned);
 		}
 		catch (RpcException ex) {
 			this.warnings.warn("Not attaching the worker at {}: {}", worker.address(), String.valueOf(ex.getMessage()));

@@ -271,7 +271,6 @@ public final class NodeConnection {
 	private void opened(RSocket opened) {
 		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.maxWait() : null,
 				this.listener::doubted, () -> schedule(() -> this.listener.responsivenessChanged(this), PROBE_LAG));
-		RpcConnectionFactory.countCalls(opened, this::inFlight);
 		if (this.socket != opened) {
 			describe(opened);
 		}

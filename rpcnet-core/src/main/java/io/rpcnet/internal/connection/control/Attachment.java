@@ -26,9 +26,9 @@ import io.rpcnet.internal.wire.MetadataEntry;
  * @param node the description of the worker, as members send it
  * @param directors the ids of the directors to which the worker is attached already
  * @param replacing the ids of the directors whose connection still works and is to be
- * replaced; null from a worker of an earlier version, which takes no notices
+ * replaced
  */
-public record Attachment(byte[] node, Set<String> directors, @Nullable Set<String> replacing) {
+public record Attachment(byte[] node, Set<String> directors, Set<String> replacing) {
 
 	/** The MIME type of the description. */
 	public static final String MIME_TYPE = "message/x.rpcnet.attach.v0";
@@ -52,7 +52,8 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 	 */
 	public ByteBuf encode() {
 		ByteBuf out = writeLines(encodeDescription(this.node), DIRECTORS, this.directors);
-		return (this.replacing != null) ? writeLines(out, REPLACING, this.replacing) : out;
+		// Even if it is empty: without the entry, a released director sends no notices
+		return writeLines(out, REPLACING, this.replacing);
 	}
 
 	/** Write the entry with a description, which is also the notice of a change. */
@@ -71,9 +72,10 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 		return MetadataEntry.writeHeader(out, mimeType, text.length).writeBytes(text);
 	}
 
-	private static @Nullable List<String> readLines(ByteBuf metadata, String mimeType) {
+	private static List<String> readLines(ByteBuf metadata, String mimeType) {
 		ByteBuf text = MetadataEntry.find(metadata, mimeType);
-		return (text != null) ? text.toString(StandardCharsets.UTF_8).lines().limit(2 + MAX_DIRECTORS).toList() : null;
+		return (text != null) ? text.toString(StandardCharsets.UTF_8).lines().limit(2 + MAX_DIRECTORS).toList()
+				: List.of();
 	}
 
 	/**
@@ -86,10 +88,8 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 		if (metadata == null || node == null) {
 			return null;
 		}
-		List<String> directors = readLines(metadata, DIRECTORS);
-		List<String> replacing = readLines(metadata, REPLACING);
-		return new Attachment(node, (directors != null) ? Set.copyOf(directors) : Set.of(),
-				(replacing != null) ? Set.copyOf(replacing) : null);
+		return new Attachment(node, Set.copyOf(readLines(metadata, DIRECTORS)),
+				Set.copyOf(readLines(metadata, REPLACING)));
 	}
 
 	private static @Nullable ByteBuf metadata(ByteBuf frame) {
@@ -110,8 +110,7 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 	 *
 	 * @param director its id
 	 * @param directors how many directors the cluster has
-	 * @param ids their ids; empty from a director of an earlier version, which takes no
-	 * changes of the description
+	 * @param ids their ids, including its own
 	 * @param workers how many workers are attached to the director; sent only to clients
 	 * @param attaches whether workers may attach to it; sent only to clients
 	 */
@@ -159,13 +158,13 @@ public record Attachment(byte[] node, Set<String> directors, @Nullable Set<Strin
 		/** Return the confirmation in composite metadata, or null if there is none. */
 		public static @Nullable Confirmation decode(ByteBuf metadata) {
 			List<String> lines = readLines(metadata, CONFIRMATION);
-			if (lines == null || lines.size() < 2 || !lines.get(1).matches("[1-9][0-9]{0,3}")) {
+			if (lines.size() < 2 || !lines.get(1).matches("[1-9][0-9]{0,3}")) {
 				return null;
 			}
 			Confirmation read = new Confirmation(lines.get(0), Integer.parseInt(lines.get(1)),
 					Set.copyOf(lines.subList(2, lines.size())));
 			List<String> workers = readLines(metadata, WORKERS);
-			return (workers != null && !workers.isEmpty() && workers.get(0).matches("[0-9]{1,9}"))
+			return (!workers.isEmpty() && workers.get(0).matches("[0-9]{1,9}"))
 					? read.withWorkers(Integer.parseInt(workers.get(0))) : read;
 		}
 

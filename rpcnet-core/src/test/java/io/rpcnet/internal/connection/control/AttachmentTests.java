@@ -1,5 +1,6 @@
 package io.rpcnet.internal.connection.control;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.FrameAllocator;
+import io.rpcnet.internal.wire.MetadataEntry;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,11 +26,24 @@ class AttachmentTests {
 
 	private static final byte[] NODE = { 1, 2, 3 };
 
+	// Without the entry, a released director sends no notices and drops a drained worker
 	@Test
-	void emptyListOfReplacedConnectionsDiffersFromThatOfAnEarlierVersion() {
-		assertThat(read(new Attachment(NODE, Set.of("a"), Set.of()).encode()).replacing()).isEmpty();
-		assertThat(read(new Attachment(NODE, Set.of("a"), null).encode()).replacing()).isNull();
+	void workerSendsTheReplacedConnectionsEvenIfThereAreNone() {
+		assertThat(entry(new Attachment(NODE, Set.of("a"), Set.of()).encode(), "message/x.rpcnet.replacing.v0"))
+			.isEmpty();
+	}
+
+	// Without ids, a released worker sends no changes of its description
+	@Test
+	void directorSendsItsIdEvenIfItIsAlone() {
+		assertThat(entry(Attachment.Confirmation.of("a", Set.of()).encode(), "message/x.rpcnet.attached.v0"))
+			.isEqualTo("a\n1\na");
+	}
+
+	@Test
+	void directorReadsTheReplacedConnections() {
 		assertThat(read(new Attachment(NODE, Set.of("a"), Set.of("b")).encode()).replacing()).containsExactly("b");
+		assertThat(read(Attachment.encodeDescription(NODE)).replacing()).isEmpty();
 	}
 
 	@Test
@@ -60,6 +75,10 @@ class AttachmentTests {
 			Attachment request = read(metadata);
 			assertThat(request == null || request.node().length < whole.length).isTrue();
 		}
+	}
+
+	private static String entry(ByteBuf metadata, String mimeType) {
+		return MetadataEntry.find(metadata, mimeType).toString(StandardCharsets.UTF_8);
 	}
 
 	private static Attachment read(ByteBuf metadata) {
