@@ -1,15 +1,21 @@
 package io.rpcnet.internal.balancer.node;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import io.rsocket.RSocket;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
-import tools.jackson.core.JsonParser;
-import tools.jackson.core.JsonToken;
+import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.cluster.CatalogRequests;
@@ -18,8 +24,7 @@ import io.rpcnet.internal.wire.InternalRequest;
 
 /**
  * Asks a node for its methods, which the built-in contract {@code rpcnet.Catalog} lists.
- * Skips the schemas, and reads no more than a limit allows: the other side may be
- * hostile.
+ * Reads no more than the limits allow: the other side may be hostile.
  */
 final class NodeCatalog {
 
@@ -29,9 +34,17 @@ final class NodeCatalog {
 	/** Longer names cannot be called. */
 	private static final int MAX_ROUTE_LENGTH = 255;
 
+	/** Bounds the memory for parsing. A catalog of the largest size has far fewer. */
+	private static final int MAX_TOKENS = 500_000;
+
 	private static final Duration TIME = Duration.ofSeconds(30);
 
-	private static final JsonMapper json = JsonMapper.builder().build();
+	private static final JsonMapper json = JsonMapper
+		.builder(JsonFactory.builder()
+			.streamReadConstraints(StreamReadConstraints.builder().maxTokenCount(MAX_TOKENS).build())
+			.build())
+		.changeDefaultNullHandling((nulls) -> JsonSetter.Value.construct(Nulls.AS_EMPTY, Nulls.FAIL))
+		.build();
 
 	private NodeCatalog() {
 	}
@@ -49,75 +62,52 @@ final class NodeCatalog {
 			.map(NodeCatalog::read);
 	}
 
-	static Set<NodeMethod> read(byte[] services) {
-		Set<NodeMethod> methods = new HashSet<>();
-		try (JsonParser parser = json.createParser(services)) {
-			parser.nextToken();
-			while (skipTo("contracts", parser)) {
-				readContracts(parser, methods);
-			}
-		}
-		return Set.copyOf(methods);
+	static Set<NodeMethod> read(byte[] response) {
+		Catalog catalog = json.readValue(response, Catalog.class);
+		Assert.state(catalog != null, "The catalog is null");
+		List<NodeMethod> entries = catalog.contracts()
+			.stream()
+			.filter((contract) -> isCallable(contract.name()))
+			.flatMap(ContractEntry::entries)
+			.limit(MAX_ENTRIES + 1)
+			.toList();
+		Assert.state(entries.size() <= MAX_ENTRIES,
+				() -> "The catalog has more than %d entries".formatted(MAX_ENTRIES));
+		return Set.copyOf(entries);
 	}
 
-	private static void readContracts(JsonParser parser, Set<NodeMethod> methods) {
-		while (parser.nextToken() == JsonToken.START_OBJECT) {
-			String contract = "";
-			int version = 0;
-			List<String> names = List.of();
-			while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-				String field = parser.currentName();
-				parser.nextToken();
-				switch (field) {
-					case "name" -> contract = parser.getString();
-					case "version" -> version = parser.getIntValue();
-					case "methods" -> names = readNames(parser);
-					default -> parser.skipChildren();
-				}
-			}
-			add(NodeMethod.any(contract), methods);
-			for (String name : names) {
-				add(new NodeMethod(contract + "." + name, version), methods);
-				add(new NodeMethod(contract + "." + name, 0), methods);
-			}
-		}
+	private static boolean isCallable(String route) {
+		return route.length() <= MAX_ROUTE_LENGTH;
 	}
 
-	private static List<String> readNames(JsonParser parser) {
-		List<String> names = new ArrayList<>();
-		while (parser.nextToken() == JsonToken.START_OBJECT) {
-			while (skipTo("name", parser)) {
-				limit(names.size());
-				names.add(parser.getString());
-			}
-		}
-		return names;
+	record Catalog(List<ContractEntry> contracts) {
+
 	}
 
-	/** Move to the value of a field. Return false at the end of the current object. */
-	private static boolean skipTo(String field, JsonParser parser) {
-		while (parser.nextToken() == JsonToken.PROPERTY_NAME) {
-			boolean wanted = parser.currentName().equals(field);
-			parser.nextToken();
-			if (wanted) {
-				return true;
-			}
-			parser.skipChildren();
+	record ContractEntry(String name, int version, List<MethodEntry> methods) {
+
+		private Stream<NodeMethod> entries() {
+			return Stream.concat(Stream.of(NodeMethod.any(this.name)),
+					this.methods.stream()
+						.map((method) -> this.name + "." + method.name())
+						.filter(NodeCatalog::isCallable)
+						.flatMap((route) -> Stream.of(new NodeMethod(route, this.version), new NodeMethod(route, 0))));
 		}
-		return false;
+
 	}
 
-	private static void add(NodeMethod method, Set<NodeMethod> methods) {
-		limit(methods.size());
-		if (method.route().length() <= MAX_ROUTE_LENGTH) {
-			methods.add(method);
-		}
+	record MethodEntry(String name) {
+
 	}
 
-	private static void limit(int known) {
-		if (known >= MAX_ENTRIES) {
-			throw new IllegalStateException("The catalog has more than %d entries".formatted(MAX_ENTRIES));
+	/** Lets a native image read the catalog. */
+	static final class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			new BindingReflectionHintsRegistrar().registerReflectionHints(hints.reflection(), Catalog.class);
 		}
+
 	}
 
 }

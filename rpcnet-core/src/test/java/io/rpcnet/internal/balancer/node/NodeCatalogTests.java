@@ -8,7 +8,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.exc.StreamConstraintsException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -46,6 +49,28 @@ class NodeCatalogTests {
 	}
 
 	@Test
+	void largestCatalogIsRead() {
+		String methods = IntStream.range(0, 9999)
+			.mapToObj("{\"name\":\"m%d\",\"interaction\":\"request-response\"}"::formatted)
+			.collect(Collectors.joining(","));
+		assertThat(read("{\"contracts\":[{\"name\":\"a.B\",\"version\":1,\"methods\":[" + methods + "]}]}"))
+			.hasSize(19_999);
+	}
+
+	@Test
+	void parsingStopsBeforeTinyEntriesFillTheHeap() {
+		assertThatExceptionOfType(StreamConstraintsException.class)
+			.isThrownBy(() -> read("{\"contracts\":[" + "{},".repeat(300_000) + "{}]}"));
+	}
+
+	@Test
+	void catalogCanBeReadInANativeImage() {
+		RuntimeHints hints = new RuntimeHints();
+		new NodeCatalog.Hints().registerHints(hints, null);
+		assertThat(hints).matches(RuntimeHintsPredicates.reflection().onType(NodeCatalog.MethodEntry.class));
+	}
+
+	@Test
 	void nameThatNobodyCanCallIsNotKept() {
 		assertThat(
 				read("{\"contracts\":[{\"name\":\"%s\",\"methods\":[{\"name\":\"m\"}]}]}".formatted("x".repeat(300))))
@@ -54,13 +79,13 @@ class NodeCatalogTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "{\"contracts\":[{\"version\":\"x\"}]}", "{\"contracts\":[{\"name\":\"a\"",
-			"{\"contracts\":[" })
+			"{\"contracts\":[", "", "[]", "{\"contracts\":[1]}", "{\"contracts\":[null]}" })
 	void brokenResponsesAreRejected(String json) {
 		assertThatExceptionOfType(JacksonException.class).isThrownBy(() -> read(json));
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "", "[]", "{}", "null", "{\"contracts\":null}", "{\"contracts\":[1]}" })
+	@ValueSource(strings = { "{}", "{\"contracts\":null}" })
 	void otherResponsesNameNoMethod(String json) {
 		assertThat(read(json)).isEmpty();
 	}
