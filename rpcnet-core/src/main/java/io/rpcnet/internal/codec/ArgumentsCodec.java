@@ -231,8 +231,8 @@ public final class ArgumentsCodec {
 	}
 
 	/**
-	 * Return whether an array is the only argument of an older caller. It is if it has
-	 * too few elements for several arguments. One with more elements may come from a
+	 * Return whether an array is the only argument of an untagged request. It is if it
+	 * has too few elements for several arguments. One with more elements may come from a
 	 * caller that has more parameters.
 	 */
 	private boolean isList(ByteBuf data) {
@@ -241,7 +241,7 @@ public final class ArgumentsCodec {
 			Object value = single.decode(data.slice());
 			Object list = ObjectUtils.unwrapOptional(value);
 			Object[] items = (list instanceof Collection<?> all) ? all.toArray() : ObjectUtils.toObjectArray(list);
-			// In JSON, older HTTP gateways and CLIs omit the last arguments
+			// In JSON, one element counts as the first argument, with the others omitted
 			boolean tooShort = items.length < (this.json ? 1 : 2);
 			// Arguments of other types only become elements by conversion
 			return list != null && tooShort && (data.readableBytes() <= 2 || isSame(single.encode(value), data));

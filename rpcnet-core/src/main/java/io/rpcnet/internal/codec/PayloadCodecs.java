@@ -44,8 +44,7 @@ public final class PayloadCodecs {
 	public static final String JSON = "application/json";
 
 	/**
-	 * The MIME type of JSON that is read with the checks of {@link StrictValues}. Older
-	 * nodes ignore the parameter.
+	 * The MIME type of JSON that is read with the checks of {@link StrictValues}.
 	 */
 	public static final String STRICT_JSON = JSON + ";strict=true";
 

@@ -233,7 +233,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	/**
 	 * Return the process that a connection has reached.
 	 * @param connection the connection, opened by any factory
-	 * @return null for a server of an earlier version or of another project
+	 * @return null for a server of another project
 	 */
 	public static @Nullable ServerIdentity serverIdentity(@Nullable RSocket connection) {
 		return (connection instanceof RequesterRSocket requester) ? requester.serverIdentity() : null;

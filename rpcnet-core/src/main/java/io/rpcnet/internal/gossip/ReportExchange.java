@@ -29,8 +29,7 @@ import io.rpcnet.internal.tls.CertificateNames;
  * has no RPC listener, or if its event loops are blocked.
  * <p>
  * The messages are a metadata request and its response, with one more header. Released
- * nodes would close the connection after a new kind of message. They ignore the header,
- * and respond without it.
+ * nodes would close the connection after a new kind of message.
  *
  * @param transport sends and receives the messages
  * @param self this node
@@ -90,8 +89,8 @@ public record ReportExchange(GossipNetwork transport, Member self, Function<Stri
 	 * @param address the gossip address of a member
 	 * @param query lines for its responder. Those that exceed the limit of a header are
 	 * left out
-	 * @return the compressed report, for {@link #inflate}; empty if the member runs an
-	 * older version
+	 * @return the compressed report, for {@link #inflate}; empty if the response contains
+	 * none
 	 */
 	public Mono<InputStream> request(String address, String query) {
 		String encoded = URLEncoder.encode(query, StandardCharsets.UTF_8);

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
  */
 public enum ArgumentForm {
 
-	/** The request does not specify it, as from older nodes and other RSocket clients. */
+	/** The request does not specify it, as from other RSocket clients. */
 	UNKNOWN('?'),
 
 	/** As the server's catalog describes the method. */
@@ -19,7 +19,7 @@ public enum ArgumentForm {
 
 	/**
 	 * There are no arguments, and the payload is the first item of a channel even if it
-	 * is empty. It is sent as {@link #NONE}, followed by a tag that older nodes skip.
+	 * is empty. It is sent as {@link #NONE}, followed by the tag {@code i}.
 	 */
 	ITEM('0'),
 

@@ -18,8 +18,7 @@ public enum NodeReadiness {
 	 * The application has not been ready yet, or no worker of a director has. The server
 	 * also gets the calls that ready servers have rejected.
 	 * <p>
-	 * It has the rank of {@link #NOT_READY}, which earlier versions send in this state.
-	 * With a better rank, the first upgraded server would get all of their calls.
+	 * It has the rank of {@link #NOT_READY}, and a second byte tells them apart.
 	 */
 	STARTING(1),
 
@@ -35,7 +34,7 @@ public enum NodeReadiness {
 	private static final String MIME_TYPE = "message/x.rpcnet.readiness.v0";
 
 	/**
-	 * The second byte of a notice of {@link #STARTING}, which earlier versions ignore.
+	 * The second byte of a notice of {@link #STARTING}.
 	 */
 	private static final int STARTING_MARK = 1;
 
