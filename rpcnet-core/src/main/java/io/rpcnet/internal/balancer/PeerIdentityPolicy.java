@@ -31,8 +31,7 @@ public final class PeerIdentityPolicy {
 	/** The parent key of the contracts that typed clients call. */
 	public static final String CONTRACTS = "rpcnet.client.contracts";
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.ContractServers");
+	private static final Logger logger = LoggerFactory.getLogger(PeerIdentityPolicy.class);
 
 	/** By the letters of the contract's name. A node must satisfy each of the list. */
 	private final Map<String, List<PeerIdentities>> identities;

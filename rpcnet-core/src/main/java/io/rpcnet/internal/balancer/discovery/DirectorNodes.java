@@ -24,8 +24,7 @@ import io.rpcnet.internal.net.HostAndPort;
  */
 public final class DirectorNodes extends PollingMembership {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.DirectorNodes");
+	private static final Logger logger = LoggerFactory.getLogger(DirectorNodes.class);
 
 	private static final int MIN_CONNECTIONS = 3;
 

@@ -28,8 +28,7 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 public final class KnownMethods {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.KnownMethods");
+	private static final Logger logger = LoggerFactory.getLogger(KnownMethods.class);
 
 	/** How long calls wait for a node to list its methods. */
 	public static final Duration MAX_WAIT = Duration.ofSeconds(5);

@@ -45,8 +45,7 @@ import io.rpcnet.internal.wire.ServerIdentity;
  */
 public final class NodeConnection {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.NodeConnection");
+	private static final Logger logger = LoggerFactory.getLogger(NodeConnection.class);
 
 	/**
 	 * More than all steps may take together. An attempt that was lost on its way never

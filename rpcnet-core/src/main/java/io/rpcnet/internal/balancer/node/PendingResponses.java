@@ -19,8 +19,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
  */
 final class PendingResponses {
 
-	// Logging configurations refer to this name
-	private static final Logger logger = LoggerFactory.getLogger("io.rpcnet.internal.balancer.AwaitedAnswers");
+	private static final Logger logger = LoggerFactory.getLogger(PendingResponses.class);
 
 	/**
 	 * The node is unresponsive if it has sent nothing when so many checks have passed.
