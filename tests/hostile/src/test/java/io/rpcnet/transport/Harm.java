@@ -43,7 +43,7 @@ public final class Harm {
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(30))
 			// Each reading pauses the server
-			.pollInterval(Duration.ofSeconds(1))
+			.pollInterval(Duration.ofMillis(300))
 			.pollDelay(Duration.ZERO)
 			.untilAsserted(() -> assertNothingIsLeft(before, victim.read()));
 		return new Latency(bystander.calls(), bystander.slowest());

@@ -1,6 +1,7 @@
 package io.rpcnet.transport;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -104,11 +105,13 @@ public final class VictimApplication {
 		 * @return the resource usage
 		 */
 		public Reading read() {
-			long heap = Long.MAX_VALUE;
-			for (int collection = 0; collection < 3; collection++) {
-				System.gc();
-				heap = Math.min(heap, ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
-			}
+			System.gc();
+			// The current usage would include what other threads have allocated since
+			long heap = ManagementFactory.getMemoryPoolMXBeans()
+				.stream()
+				.filter((pool) -> pool.getType() == MemoryType.HEAP)
+				.mapToLong((pool) -> pool.getCollectionUsage().getUsed())
+				.sum();
 			return new Reading(heap, pinned(), files(), FuzzedApplication.open(), lines.get(), leaks.get());
 		}
 

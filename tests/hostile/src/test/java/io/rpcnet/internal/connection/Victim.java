@@ -1,13 +1,11 @@
 package io.rpcnet.internal.connection;
 
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,6 +36,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.transport.VictimApplication;
 import io.rpcnet.transport.VictimApplication.Company;
 import io.rpcnet.transport.VictimApplication.Reading;
+import io.rpcnet.transport.VictimJvm;
 
 /**
  * A server in another process with mutual TLS, and a client that monitors it.
@@ -127,20 +126,12 @@ public final class Victim implements AutoCloseable {
 	private static Victim start(Path directory, Level leakDetection, List<String> gossip, String... settings)
 			throws IOException {
 		TestCertificates authority = new TestCertificates();
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
-		// Use the compiler and verification options of this process
-		ManagementFactory.getRuntimeMXBean()
-			.getInputArguments()
-			.stream()
-			.filter((option) -> option
-				.matches("-XX:(TieredStopAtLevel.*|\\+UnlockDiagnosticVMOptions|-BytecodeVerificationRemote)"))
-			.forEach(command::add);
-		command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-Dio.netty.leakDetection.level=" + leakDetection,
-				"-Dio.netty.leakDetection.targetRecords=0", "-Dio.netty.allocator.type=pooled", "-cp",
-				System.getProperty("java.class.path"), VictimApplication.class.getName(),
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.server.ssl.bundle=node",
-				"--rpcnet.server.max-requests-per-connection=" + MAX_REQUESTS,
+		// By default, only every fourth full collection frees all garbage
+		List<String> command = VictimJvm.command(VictimApplication.class, "-Xmx512m",
+				"-XX:MarkSweepAlwaysCompactCount=1", "-Dio.netty.leakDetection.level=" + leakDetection,
+				"-Dio.netty.allocator.type=pooled");
+		command.addAll(List.of("--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
+				"--rpcnet.server.ssl.bundle=node", "--rpcnet.server.max-requests-per-connection=" + MAX_REQUESTS,
 				"--rpcnet.server.max-payload-size=" + MAX_PAYLOAD + "B",
 				"--rpcnet.server.max-frame-size=" + 256 * 1024 + "B",
 				"--rpcnet.server.handshake-timeout=" + TIMEOUT.toMillis() + "ms",

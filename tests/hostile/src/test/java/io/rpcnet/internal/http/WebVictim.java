@@ -6,7 +6,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -14,6 +13,8 @@ import java.util.stream.IntStream;
 
 import org.awaitility.Awaitility;
 import org.springframework.util.Assert;
+
+import io.rpcnet.transport.VictimJvm;
 
 import static io.rpcnet.Timeouts.SOON;
 
@@ -39,14 +40,12 @@ final class WebVictim implements AutoCloseable {
 
 	WebVictim(Server server, String heap, Path directory, String... more) throws IOException {
 		this.log = Files.createTempFile(directory, server.name(), ".log");
-		List<String> command = new ArrayList<>(List.of(
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx" + heap, "-XX:+UseSerialGC",
-				"-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-Dio.netty.leakDetection.level=paranoid",
-				"-Dio.netty.leakDetection.targetRecords=0", "-cp", System.getProperty("java.class.path"),
-				WebVictimApplication.class.getName(), "--server.address=127.0.0.1", "--server.port=0",
-				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false",
-				"--rpcnet.cluster.enabled=false", "--rpcnet.client.timeout=1m", "--rpcnet.http.contracts=f.*",
-				"--rpcnet.http.anonymous=f.Upload", "--rpcnet.server.max-payload-size=" + MAX_PAYLOAD + "B"));
+		List<String> command = VictimJvm.command(WebVictimApplication.class, "-Xmx" + heap,
+				"-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-Dio.netty.leakDetection.level=paranoid");
+		command.addAll(List.of("--server.address=127.0.0.1", "--server.port=0", "--rpcnet.server.address=127.0.0.1",
+				"--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false", "--rpcnet.cluster.enabled=false",
+				"--rpcnet.client.timeout=1m", "--rpcnet.http.contracts=f.*", "--rpcnet.http.anonymous=f.Upload",
+				"--rpcnet.server.max-payload-size=" + MAX_PAYLOAD + "B"));
 		command.addAll(server.arguments);
 		for (String argument : more) {
 			command.removeIf((other) -> other.startsWith(argument.substring(0, argument.indexOf('=') + 1)));
@@ -67,7 +66,7 @@ final class WebVictim implements AutoCloseable {
 	private int awaitPort() {
 		return Awaitility.await()
 			.pollDelay(Duration.ZERO)
-			.pollInterval(Duration.ofMillis(10))
+			.pollInterval(Duration.ofMillis(50))
 			.atMost(SOON.multipliedBy(5))
 			.until(() -> {
 				Assert.state(this.process.isAlive(), this::log);
