@@ -2,6 +2,7 @@ package io.rpcnet.transport;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -43,9 +44,16 @@ class HostileTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = { "SLOW_HANDSHAKES", "SLOW_SETUPS", "HALF_OPEN_CONNECTIONS" })
 	void nobodyIsHarmedAndNothingLeft(Attack attack) throws Exception {
 		assertHarmless(victim, attack, TIMES);
+	}
+
+	// One test for these attacks, so that their timeouts pass at the same time
+	@Test
+	void peersThatTimeOutHarmNobodyAndLeaveNothing() throws Exception {
+		List<Attack> attacks = List.of(Attack.SLOW_HANDSHAKES, Attack.SLOW_SETUPS, Attack.HALF_OPEN_CONNECTIONS);
+		Harm.of(victim, () -> Concurrently.forEach(attacks, (attack) -> attack.run(victim, TIMES)));
 	}
 
 	@Test

@@ -5,22 +5,25 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.springframework.util.function.ThrowingFunction;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.internal.http.WebVictim.Server;
+import io.rpcnet.transport.Concurrently;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,42 +45,64 @@ class StalledReaderTests {
 	private static final int HELD_CALLS = 2000;
 
 	/** The nodes are shared, because their start takes most of the time. */
-	private static final Map<String, WebVictim> nodes = new HashMap<>();
+	private static final List<WebVictim> nodes = new ArrayList<>();
+
+	private static final Map<Server, WebVictim> workers = new EnumMap<>(Server.class);
+
+	/** Each director has a separate worker, so that tests can stall both at once. */
+	private static final Map<Server, WebVictim> directors = new EnumMap<>(Server.class);
 
 	@TempDir
 	private static Path directory;
 
-	private final List<RawRequest> requests = new ArrayList<>();
+	private final List<RawRequest> requests = new CopyOnWriteArrayList<>();
+
+	@BeforeAll
+	static void start() throws IOException {
+		for (Server server : Server.values()) {
+			workers.put(server, startNode(server, WebVictim.SMALL_HEAP));
+		}
+		for (Server server : Server.values()) {
+			directors.put(server, startDirector(server, WebVictim.SMALL_HEAP));
+		}
+		directors.values().forEach(StalledReaderTests::awaitWorker);
+	}
 
 	@AfterAll
 	static void stop() {
-		nodes.values().forEach(WebVictim::close);
+		nodes.forEach(WebVictim::close);
 	}
 
+	// Both servers at once, so that their write timeouts pass at the same time
 	@ParameterizedTest
-	@CsvSource({ "TOMCAT, false", "TOMCAT, true", "NETTY, false", "NETTY, true" })
-	void nodeKeepsServingAndDisconnectsThem(Server server, boolean director) throws IOException {
-		WebVictim node = director ? director(server, WebVictim.SMALL_HEAP) : worker(server);
-		for (String method : List.of("report", "pages")) {
-			List<RawRequest> accepted = new ArrayList<>();
-			for (int i = 0; i < 12; i++) {
-				Stalled stalled = readOnlyStatus(node, method);
-				assertThat(stalled.status()).isIn(200, 502);
-				if (stalled.status() == 200) {
-					accepted.add(stalled.request());
-				}
+	@ValueSource(booleans = { false, true })
+	void nodeKeepsServingAndDisconnectsThem(boolean director) {
+		Concurrently.forEach(List.of(Server.values()), (server) -> {
+			WebVictim node = (director ? directors : workers).get(server);
+			assertSurvivesStalledReaders(node, "report");
+			assertSurvivesStalledReaders(node, "pages");
+		});
+	}
+
+	private void assertSurvivesStalledReaders(WebVictim node, String method) throws IOException {
+		List<RawRequest> accepted = new ArrayList<>();
+		for (int i = 0; i < 12; i++) {
+			Stalled stalled = readOnlyStatus(node, method);
+			assertThat(stalled.status()).isIn(200, 502);
+			if (stalled.status() == 200) {
+				accepted.add(stalled.request());
 			}
-			assertThat(node.read("calls")).isZero();
-			assertThat(accepted).isNotEmpty();
-			await().atMost(SOON).until(() -> accepted.stream().allMatch(RawRequest::isDisconnected));
-			assertRecovers(node);
 		}
+		assertThat(node.read("calls")).isZero();
+		assertThat(accepted).isNotEmpty();
+		await().atMost(SOON).until(() -> accepted.stream().allMatch(RawRequest::isDisconnected));
+		assertRecovers(node);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "TOMCAT, false", "TOMCAT, true", "NETTY, false", "NETTY, true" })
 	void clientsThatDisconnectCauseNoErrorLog(Server server, boolean director) throws IOException {
-		WebVictim node = director ? director(server, WebVictim.SMALL_HEAP) : worker(server);
+		WebVictim node = (director ? directors : workers).get(server);
 		for (int i = 0; i < 5; i++) {
 			node.store(RawRequest.length(100)).send("{").close();
 			for (String method : List.of("report", "pages", "ticks")) {
@@ -95,7 +120,8 @@ class StalledReaderTests {
 	@Test
 	void forwardedCallsThatWaitHoldNoThread() throws IOException {
 		// Tomcat needs buffers for each open request
-		WebVictim director = director(Server.TOMCAT, "512m");
+		WebVictim director = startDirector(Server.TOMCAT, "512m");
+		awaitWorker(director);
 		for (int i = 0; i < HELD_CALLS; i++) {
 			call(director, "hold");
 		}
@@ -127,22 +153,20 @@ class StalledReaderTests {
 		assertThat(node.loggedErrors()).isEmpty();
 	}
 
-	private static WebVictim worker(Server server) {
-		return node(server, WebVictim.SMALL_HEAP);
-	}
-
-	private static WebVictim director(Server server, String heap) {
-		WebVictim director = node(server, heap, worker(Server.TOMCAT).seed(), "--rpcnet.node.role=director",
+	private static WebVictim startDirector(Server server, String heap) throws IOException {
+		return startNode(server, heap, workers.get(server).seed(), "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=f.*");
-		await().atMost(SOON).ignoreExceptions().until(() -> director.read("calls") == 0);
-		return director;
 	}
 
-	private static WebVictim node(Server server, String heap, String... more) {
-		WebVictim node = nodes.computeIfAbsent(server + heap + List.of(more),
-				ThrowingFunction.of((key) -> new WebVictim(server, heap, directory,
-						Stream.concat(MEMBER.stream(), Stream.of(more)).toArray(String[]::new))));
-		node.port();
+	private static void awaitWorker(WebVictim director) {
+		director.port();
+		await().atMost(SOON).ignoreExceptions().until(() -> director.read("calls") == 0);
+	}
+
+	private static WebVictim startNode(Server server, String heap, String... more) throws IOException {
+		WebVictim node = new WebVictim(server, heap, directory,
+				Stream.concat(MEMBER.stream(), Stream.of(more)).toArray(String[]::new));
+		nodes.add(node);
 		return node;
 	}
 
