@@ -134,10 +134,12 @@ class HostileBodyTests {
 	@ParameterizedTest
 	@EnumSource
 	void declaredLengthTakesNoMemory(Server server) throws IOException {
-		for (int i = 0; i < 250; i++) {
+		// More than the heap, but too few to occupy Tomcat's threads until the read
+		// timeout
+		for (int i = 0; i < 100; i++) {
 			store(server, RawRequest.length(WebVictim.MAX_PAYLOAD)).send(NAME);
 		}
-		assertThat(post(server, LARGEST).status()).isEqualTo(200);
+		assertThat(store(server, RawRequest.length(LARGEST.length())).send(LARGEST).response().status()).isEqualTo(200);
 	}
 
 	@ParameterizedTest
