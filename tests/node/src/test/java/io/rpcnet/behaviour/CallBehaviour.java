@@ -5,12 +5,10 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
-import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcContext;
@@ -101,17 +99,6 @@ interface CallBehaviour extends Fixture {
 	default void defaultTimeoutAppliesExceptToStreams() {
 		assertThat(shop().inspect().block(SOON).remaining()).isBetween(Duration.ofMinutes(4), Duration.ofMinutes(5));
 		assertThat(shop().inspectStream().blockLast(SOON).remaining()).isNull();
-	}
-
-	// Tomcat's timeout of asynchronous requests is 30 s
-	@Test
-	@Tag("slow")
-	default void streamLastsMoreThanThirtySeconds() {
-		String id = newId();
-		Duration pause = Duration.ofSeconds(33);
-		ledger().holdUntil(id, Mono.delay(pause).then());
-		assertThat(cluster().client(Jobs.class).stream(id).collectList().block(SOON.plus(pause))).containsExactly(id,
-				"end");
 	}
 
 }

@@ -34,7 +34,7 @@ public final class TestCluster implements AutoCloseable {
 
 	private int startedWorkers;
 
-	TestCluster(Topology topology, Class<?> workerApplication) {
+	public TestCluster(Topology topology, Class<?> workerApplication) {
 		this.topology = topology;
 		this.workerApplication = workerApplication;
 	}
@@ -44,7 +44,7 @@ public final class TestCluster implements AutoCloseable {
 		this.nodes.properties(properties);
 	}
 
-	void start(String... workerArguments) throws IOException {
+	public void start(String... workerArguments) throws IOException {
 		this.router = this.topology.startRouter(this.nodes);
 		this.sharedWorker = startWorker(workerArguments);
 		this.workers.remove(this.sharedWorker);
@@ -55,7 +55,7 @@ public final class TestCluster implements AutoCloseable {
 		return this.router;
 	}
 
-	<T> T client(Class<T> contract) {
+	public <T> T client(Class<T> contract) {
 		return this.caller.of(contract);
 	}
 
@@ -73,7 +73,7 @@ public final class TestCluster implements AutoCloseable {
 		return isHttp() ? Model.OVER_HTTP.toArray(Model[]::new) : Model.values();
 	}
 
-	Ledger ledger() {
+	public Ledger ledger() {
 		return this.nodes.ledger();
 	}
 
@@ -129,24 +129,36 @@ public final class TestCluster implements AutoCloseable {
 		return started;
 	}
 
-	/** Undo what a test has done, even if it has failed. */
+	/**
+	 * Undo what a test has done, even if it has failed. Its workers get no more calls,
+	 * but finish their shutdown in the background.
+	 */
 	void reset() throws IOException {
 		this.traffic.forEach(Traffic::close);
 		this.traffic.clear();
 		setRoundTrip(Duration.ZERO);
 		this.router.rotate(TestNodes.CA, TestNodes.BOTH_CAS);
-		while (!this.workers.isEmpty()) {
-			Worker worker = this.workers.remove(0);
-			worker.close();
-			worker.awaitNotCallable();
+		List<Worker> leaving = List.copyOf(this.workers);
+		this.workers.clear();
+		for (Worker worker : leaving) {
+			// Cut the link first, so that the shutdown does not wait for a lost
+			// connection
+			worker.link().close();
+			worker.shutDown();
 		}
+		leaving.forEach(Worker::awaitNotCallable);
+	}
+
+	/** Begin the shutdown of all nodes. */
+	public void shutDown() {
+		this.nodes.shutDown();
 	}
 
 	@Override
 	public void close() throws IOException {
 		this.nodes.close();
 		if (this.sharedWorker != null) {
-			this.sharedWorker.close();
+			this.sharedWorker.link().close();
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.rpcnet.behaviour;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 import jakarta.validation.Validation;
@@ -36,6 +37,8 @@ public final class TestNodes implements AutoCloseable {
 
 	private final Ledger ledger = new Ledger();
 
+	private final List<ConfigurableApplicationContext> running = new ArrayList<>();
+
 	/** Add default properties of all nodes. */
 	void properties(String... properties) {
 		this.nodes.properties(properties);
@@ -56,11 +59,19 @@ public final class TestNodes implements AutoCloseable {
 					.properties("rpcnet.node.label=" + name)
 					.initializers((starting) -> starting.getBeanFactory().registerSingleton("ledger", this.ledger)),
 				arguments.toArray(String[]::new));
+		this.running.add(context);
 		return new TestNode(name, context, directory);
+	}
+
+	/** Begin the shutdown of all nodes at once, because each waits for gossip. */
+	void shutDown() {
+		this.running.forEach(TestNode::shutDown);
+		this.running.clear();
 	}
 
 	@Override
 	public void close() {
+		shutDown();
 		this.nodes.close();
 	}
 
@@ -78,7 +89,7 @@ public final class TestNodes implements AutoCloseable {
 
 	@EnableAutoConfiguration
 	@Import({ JobsService.class, Reports.Service.class, Reports.NeighbourService.class, Pieces.Service.class })
-	static class WorkerApplication {
+	public static class WorkerApplication {
 
 	}
 

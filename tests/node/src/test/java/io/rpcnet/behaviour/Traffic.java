@@ -2,9 +2,11 @@ package io.rpcnet.behaviour;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
@@ -79,22 +81,25 @@ public final class Traffic implements AutoCloseable {
 	}
 
 	public void holdCallsOn(String worker, Map<String, String> tags) {
-		for (Model model : this.models) {
-			// Without tags, it takes several calls to reach the worker
-			this.held.add(Awaitility.await("a held call on " + worker)
-				.atMost(SOON)
-				.pollInterval(INTERVAL)
-				.until(() -> startHeldCall(model, worker, tags), (call) -> wasExecutedBy(worker, call)));
-		}
+		Set<Model> missing = EnumSet.copyOf(this.models);
+		// Without tags, it takes several calls to reach the worker
+		Awaitility.await("held calls on " + worker).atMost(SOON).pollInterval(INTERVAL).until(() -> {
+			for (Call call : missing.stream().map((model) -> startHeldCall(model, worker, tags)).toList()) {
+				this.ledger.awaitStart(call.id());
+				if (wasExecutedBy(worker, call)) {
+					this.held.add(call);
+					missing.remove(call.model());
+				}
+			}
+			return missing.isEmpty();
+		});
 	}
 
 	private Call startHeldCall(Model model, String worker, Map<String, String> tags) {
 		String id = this.ledger.newId(model);
 		this.ledger.holdUntil(id,
 				Mono.defer(() -> this.ledger.executions(id).contains(worker) ? this.release.asMono() : Mono.empty()));
-		Call call = send(model, id, tags);
-		this.ledger.awaitStart(id);
-		return call;
+		return send(model, id, tags);
 	}
 
 	/** Start no more calls, and wait until only the held calls are in flight. */

@@ -1,6 +1,5 @@
 package io.rpcnet.behaviour;
 
-import java.io.IOException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * @param link carries the calls between the router and the worker, but no gossip
  * @param router the node that selects the worker for calls
  */
-public record Worker(TestNode node, Relay link, TestNode router) implements AutoCloseable {
+public record Worker(TestNode node, Relay link, TestNode router) {
 
 	static final String TAG = "worker";
 
@@ -97,13 +96,6 @@ public record Worker(TestNode node, Relay link, TestNode router) implements Auto
 	/** Begin a graceful shutdown. */
 	CompletableFuture<Void> shutDown() {
 		return TestNode.shutDown(this.node.context());
-	}
-
-	@Override
-	public void close() throws IOException {
-		// Cut the link first, so that the shutdown does not wait for a lost connection
-		this.link.close();
-		this.node.context().close();
 	}
 
 }
