@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 import org.springframework.asm.ClassReader;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.util.PatternMatchUtils;
@@ -37,6 +36,8 @@ class ClassNameTests {
 			// System properties
 			"io.netty.jfr.enabled", "java.home", "javax.net.ssl.trustStore", "jdk.virtualThreadScheduler.parallelism",
 			"org.gradle.test.worker", "user.home",
+			// Loggers
+			"io.rpcnet.access",
 			// Metrics
 			"rpc.*", "cluster.*", "ssl.chain*",
 			// Keys of contexts, attributes and metadata
@@ -144,17 +145,16 @@ class ClassNameTests {
 	}
 
 	@Test
-	void stringsOfAnnotationsAndCodeAreFoundExceptTheNamesOfLoggers() throws IOException {
-		assertThat(StringConstants.of(new ClassReader(Sample.class.getName())))
-			.contains("in.annotation", "in.code", "in.concatenation.")
-			.doesNotContain("of.logger");
+	void stringsOfAnnotationsAndCodeAreFound() throws IOException {
+		assertThat(StringConstants.of(new ClassReader(Sample.class.getName()))).contains("in.annotation", "in.code",
+				"in.concatenation.");
 	}
 
 	@ConditionalOnClass(name = "in.annotation")
 	static class Sample {
 
-		void log(String name) {
-			LoggerFactory.getLogger("of.logger").info("in.code", "in.concatenation." + name);
+		List<String> strings(String name) {
+			return List.of("in.code", "in.concatenation." + name);
 		}
 
 	}
