@@ -2,11 +2,13 @@ package io.rpcnet.behaviour;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -53,12 +55,12 @@ public abstract class AbstractWorkerBehaviourTests {
 
 	private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(400);
 
-	private static final String SHORT_CONNECTION_AGE = "--rpcnet.server.max-connection-age=2s";
-
 	private final TestCluster cluster;
 
 	public AbstractWorkerBehaviourTests(Topology topology) {
 		this.cluster = new TestCluster(topology, TestNodes.WorkerApplication.class);
+		// Tests wait until a new worker gets calls
+		this.cluster.properties("rpcnet.client.load-balancing.slow-start=0");
 	}
 
 	@BeforeAll
@@ -289,13 +291,6 @@ public abstract class AbstractWorkerBehaviourTests {
 
 	@Test
 	@Tag("slow")
-	void whenConnectionReachesMaxAgeThenItIsReplaced() throws IOException {
-		assertReplacementLosesNoCall(this.cluster.startWorker(SHORT_CONNECTION_AGE), () -> {
-		});
-	}
-
-	@Test
-	@Tag("slow")
 	void whenOnlyOneSideNoticesLostConnectionThenSameWorkerReturns() throws IOException {
 		Worker worker = this.cluster.startWorker();
 		String id = worker.listed().get(0).id();
@@ -311,33 +306,37 @@ public abstract class AbstractWorkerBehaviourTests {
 
 	@Test
 	@Tag("slow")
-	void whenLinkIsSlowThenNoCallFails() throws IOException {
-		Worker worker = startWorkerOnSlowLink();
-		Traffic traffic = callAndHold(worker);
-		traffic.awaitNewCallsOn(worker);
-		traffic.assertExecutedExactlyOnce();
-	}
-
-	@Test
-	@Tag("slow")
 	void whenLinkIsSlowThenShutdownFinishesCallsInFlight() throws IOException {
 		assertShutdownLosesNoCall(startWorkerOnSlowLink());
 	}
 
-	// One model at a time and no held calls, because a long call delays the shutdown. The
-	// successor starts late, so that the load balancer cannot avoid the slow link.
-	@ParameterizedTest
-	@EnumSource
+	// One model for each worker and no held calls, because a long call delays the
+	// shutdown.
+	// The successor starts late, so that the load balancer cannot avoid the slow links.
+	@Test
 	@Tag("slow")
-	void whenLinkIsSlowThenShutdownWaitsForCallsInTransit(Model model) throws IOException {
+	void whenLinkIsSlowThenShutdownWaitsForCallsInTransit() throws IOException {
 		assumeTags();
-		Worker worker = startWorkerOnSlowLink("--rpcnet.node.tags.site=remote");
-		Traffic traffic = this.cluster.call(Map.of("site", "remote"), model);
-		traffic.awaitNewCallsOn(worker);
-		assertThat(worker.shutDown()).succeedsWithin(SOON);
-		Worker successor = this.cluster.startWorker("--rpcnet.node.tags.site=remote");
-		traffic.awaitNewCallsOn(successor);
-		traffic.assertExecutedExactlyOnce();
+		Map<Model, Worker> workers = new EnumMap<>(Model.class);
+		for (Model model : Model.values()) {
+			workers.put(model, startWorkerOnSlowLink(tagsFor(model)));
+		}
+		Map<Model, Traffic> traffic = new EnumMap<>(Model.class);
+		workers.keySet().forEach((model) -> traffic.put(model, this.cluster.call(Map.of(tagFor(model), "yes"), model)));
+		workers.forEach((model, worker) -> traffic.get(model).awaitNewCallsOn(worker));
+		assertThat(workers.values().stream().map(Worker::shutDown).toList())
+			.allSatisfy((shutdown) -> assertThat(shutdown).succeedsWithin(SOON));
+		Worker successor = this.cluster.startWorker(tagsFor(Model.values()));
+		traffic.values().forEach((calls) -> calls.awaitNewCallsOn(successor));
+		traffic.values().forEach(Traffic::assertExecutedExactlyOnce);
+	}
+
+	private static String[] tagsFor(Model... models) {
+		return Stream.of(models).map((model) -> "--rpcnet.node.tags." + tagFor(model) + "=yes").toArray(String[]::new);
+	}
+
+	private static String tagFor(Model model) {
+		return "model" + model.ordinal();
 	}
 
 	@Test
@@ -349,7 +348,7 @@ public abstract class AbstractWorkerBehaviourTests {
 	@Test
 	@Tag("slow")
 	void whenLinkIsSlowThenConnectionIsReplacedAtMaxAge() throws IOException {
-		assertReplacementLosesNoCall(startWorkerOnSlowLink(SHORT_CONNECTION_AGE), () -> {
+		assertReplacementLosesNoCall(startWorkerOnSlowLink("--rpcnet.server.max-connection-age=2s"), () -> {
 		});
 	}
 
