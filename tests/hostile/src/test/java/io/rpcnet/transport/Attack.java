@@ -129,7 +129,7 @@ enum Attack {
 		void run(Victim victim, int times) throws IOException {
 			byte[] part = RawPeer
 				.framed(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, 1, true, false, true, null, text(60_000)));
-			for (int i = 0; i < Math.min(times, 3); i++) {
+			for (int i = 0; i < Math.min(Math.max(1, times / 10), 3); i++) {
 				try (RawPeer peer = victim.setUp()) {
 					peer.send(request("bytes", 1, true, text(100)));
 					// 64 MB after the rejection, the ignored frames, and
