@@ -103,8 +103,10 @@ public abstract class AbstractWorkerBehaviourTests {
 	@Test
 	void whenManyThreadsMixAllModelsThenEachCallIsExecutedOnce() {
 		assumeThat(this.cluster.isHttp()).as("HTTP has no stream ids").isFalse();
+		// Calls that wait for a connection are sent in order
+		call(Model.REQUEST_RESPONSE).block(SOON);
 		Scheduler threads = Schedulers.newBoundedElastic(8, Integer.MAX_VALUE, "mixed-caller");
-		Mono<List<String>> calls = Flux.range(0, 40)
+		Mono<List<String>> calls = Flux.range(0, 24)
 			.flatMap((burst) -> callAllModelsAtOnce().subscribeOn(threads), 8)
 			.collectList();
 		List<String> ids = calls.doFinally((signal) -> threads.dispose()).block(SOON);
@@ -116,8 +118,8 @@ public abstract class AbstractWorkerBehaviourTests {
 	// A request-response call gets its stream id last, and overtakes the ids of the
 	// others
 	private Flux<String> callAllModelsAtOnce() {
-		Flux<Model> others = Flux.just(Model.ONE_WAY, Model.STREAM, Model.CHANNEL).repeat(19);
-		return others.startWith(Model.REQUEST_RESPONSE).flatMap(this::call);
+		Flux<Model> others = Flux.just(Model.ONE_WAY, Model.STREAM, Model.CHANNEL).repeat(3);
+		return others.startWith(Model.REQUEST_RESPONSE).repeat(15).flatMap(this::call);
 	}
 
 	private Mono<String> call(Model model) {
