@@ -1,9 +1,10 @@
 package io.rpcnet;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.RepeatedTest;
@@ -27,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  */
 class NodesExtensionTests {
 
-	private static final List<String> events = new ArrayList<>();
+	private static final List<String> events = new CopyOnWriteArrayList<>();
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone();
@@ -38,10 +39,10 @@ class NodesExtensionTests {
 	}
 
 	@Test
-	void closesNodesInReverseStartOrder() {
-		List.of("a", "b", "c").forEach((name) -> start(this.nodes, name));
+	void closesNodesAtTheSameTime() {
+		List.of("waiting", "b", "waiting").forEach((name) -> start(this.nodes, name));
 		this.nodes.close();
-		assertThat(events).endsWith("close c", "close b", "close a");
+		assertThat(events).endsWith("close b", "close waiting", "close waiting");
 	}
 
 	@Test
@@ -49,7 +50,7 @@ class NodesExtensionTests {
 		Path directory = this.nodes.newDirectory();
 		List.of("a", "broken", "c").forEach((name) -> start(this.nodes, name));
 		assertThatThrownBy(this.nodes::close).hasMessageContaining("Cannot close");
-		assertThat(events).endsWith("close c", "close broken", "close a");
+		assertThat(events).contains("close a", "close broken", "close c");
 		assertThat(directory).doesNotExist();
 	}
 
@@ -68,8 +69,8 @@ class NodesExtensionTests {
 
 	@Test
 	void whenFieldIsStaticThenClosesAfterNestedClassesAndBeforeOuterExtensions() {
-		assertThat(run(StaticField.class)).containsExactly("start outer", "start nested", "check", "close nested",
-				"close outer", "check");
+		assertThat(run(StaticField.class)).containsExactly("start a", "start a", "check", "close a", "close a",
+				"check");
 	}
 
 	@Test
@@ -97,6 +98,9 @@ class NodesExtensionTests {
 			@Override
 			public void close() {
 				super.close();
+				if (name.equals("waiting")) {
+					Awaitility.await().until(() -> events.contains("close b"));
+				}
 				events.add("close " + name);
 				if (name.equals("broken")) {
 					throw new IllegalStateException("Cannot close");
@@ -131,7 +135,7 @@ class NodesExtensionTests {
 
 		@Test
 		void startsNode() {
-			start(nodes, "outer");
+			start(nodes, "a");
 		}
 
 		@Nested
@@ -139,7 +143,7 @@ class NodesExtensionTests {
 
 			@Test
 			void startsNode() {
-				start(nodes, "nested");
+				start(nodes, "a");
 			}
 
 		}

@@ -1,5 +1,6 @@
 package io.rpcnet.identity;
 
+import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
@@ -9,6 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -47,6 +49,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CallerWarningsTests {
+
+	@TempDir
+	private static Path certificates;
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip()
@@ -126,8 +131,7 @@ class CallerWarningsTests {
 
 	private Names startRelaying() {
 		return this.encrypted
-			.start(Relaying.class, "--rpcnet.dev.enabled=true",
-					"--rpcnet.dev.directory=" + this.encrypted.newDirectory())
+			.start(Relaying.class, "--rpcnet.dev.enabled=true", "--rpcnet.dev.directory=" + certificates)
 			.getBean(Front.class)
 			.names();
 	}

@@ -2,6 +2,7 @@ package io.rpcnet.identity;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.Date;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
@@ -52,6 +54,9 @@ class DpopTokenTests {
 
 	private static final List<String> CONTRACTS = List.of("dpop.Local", "dpop.Remote");
 
+	@TempDir
+	private static Path certificates;
+
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withTls()
 		.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.client.timeout=1m",
@@ -67,8 +72,7 @@ class DpopTokenTests {
 	}
 
 	private ConfigurableApplicationContext start(Class<?> chain, String... properties) {
-		this.nodes.properties(properties)
-			.properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + this.nodes.newDirectory());
+		this.nodes.properties(properties).properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + certificates);
 		ConfigurableApplicationContext worker = this.nodes.start(Application.class,
 				(builder) -> builder.sources(RemoteService.class));
 		ConfigurableApplicationContext director = this.nodes.start(Application.class,
