@@ -99,8 +99,7 @@ class CompletionTests {
 				#!/bin/sh
 				[ "$1" = __complete ] || exec echo "$@" >ran
 				exec '%s/bin/java' -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -cp '%s' io.rpcnet.cli.RpcNetCommand "$@"
-				""".formatted(System.getProperty("java.home"),
-				Path.of(RpcNetCommand.class.getProtectionDomain().getCodeSource().getLocation().toURI())));
+				""".formatted(System.getProperty("java.home"), System.getProperty("java.class.path")));
 		assertThat(command.toFile().setExecutable(true)).isTrue();
 	}
 

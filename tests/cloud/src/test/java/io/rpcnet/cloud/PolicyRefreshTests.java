@@ -150,9 +150,9 @@ class PolicyRefreshTests {
 	private static void assertCommandPrints(String command, String pattern) {
 		Path dev = directory.resolve("dev");
 		ProcessBuilder rpcnet = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-cp", RpcNetCommand.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
-				RpcNetCommand.class.getName(), command, "--to", worker.getBean(RpcServer.class).advertisedAddress(),
-				"--ca", dev + "/ca.pem", "--certificate", dev + "/node.pem", "--key", dev + "/node-key.pem")
+				"-cp", System.getProperty("java.class.path"), RpcNetCommand.class.getName(), command, "--to",
+				worker.getBean(RpcServer.class).advertisedAddress(), "--ca", dev + "/ca.pem", "--certificate",
+				dev + "/node.pem", "--key", dev + "/node-key.pem")
 			.redirectErrorStream(true);
 		await().atMost(SOON)
 			.untilAsserted(() -> assertThat(rpcnet.start().getInputStream()).asString(StandardCharsets.UTF_8)

@@ -147,8 +147,7 @@ class OpaqueTokenTests {
 	private static String rpcnet(String... arguments) throws IOException {
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-						RpcNetCommand.class.getProtectionDomain().getCodeSource().getLocation().getPath(),
-						RpcNetCommand.class.getName()));
+						System.getProperty("java.class.path"), RpcNetCommand.class.getName()));
 		command.addAll(List.of(arguments));
 		command.addAll(List.of("--to", address(), "--ca", certificates + "/ca.pem", "--certificate",
 				certificates + "/node.pem", "--key", certificates + "/node-key.pem"));
