@@ -35,9 +35,9 @@ import io.rpcnet.sample.director.text.Submission;
  * output and everything else on standard error.
  * <p>
  * Options: {@code --directors=N} and {@code --workers=N} are waited for;
- * {@code --encoding=NAME} is that of all files, by default UTF-8, or UTF-16 with a
- * byte-order mark; {@code --json} prints JSON instead of tables; {@code --terminal} draws
- * progress in place.
+ * {@code --encoding=NAME} is that of files without a byte-order mark, by default UTF-8;
+ * {@code --json} prints JSON instead of tables; {@code --terminal} draws progress in
+ * place.
  * <p>
  * The client submits a file again if the director fails during the analysis.
  */

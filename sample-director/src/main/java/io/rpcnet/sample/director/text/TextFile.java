@@ -1,29 +1,40 @@
 package io.rpcnet.sample.director.text;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.Reader;
+import java.io.SequenceInputStream;
 import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.regex.Pattern;
 
 import org.yaml.snakeyaml.reader.UnicodeReader;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
 /**
  * A file whose text is sent as UTF-8.
  *
  * @param path the file
- * @param encoding its encoding. With UTF-8, a byte-order mark may also select UTF-16
+ * @param encoding its encoding, unless it begins with the byte-order mark of UTF-8 or
+ * UTF-16
  */
 record TextFile(Path path, Charset encoding) {
 
 	private static final int PIECE = 128 * 1024;
+
+	/** In hexadecimal. The mark of UTF-32 begins like that of UTF-16. */
+	private static final Pattern MARK = Pattern.compile("efbbbf|feff|fffe(?!0000)");
+
+	private static final int LONGEST_MARK = 4;
 
 	/**
 	 * Read the text, a piece when one is requested, on a thread that may wait for the
@@ -32,7 +43,9 @@ record TextFile(Path path, Charset encoding) {
 	 * another encoding
 	 */
 	Flux<byte[]> pieces() {
-		return Flux.using(() -> Files.newInputStream(this.path), this::pieces)
+		return Flux
+			.using(() -> Files.newInputStream(this.path),
+					(in) -> Mono.fromCallable(() -> decode(in)).flatMapMany(TextFile::pieces))
 			.onErrorMap(CharacterCodingException.class, (ex) -> new IllegalArgumentException(
 					"'%s' is not text in %s. Set its encoding, for example --encoding windows-1252, or save it as UTF-8"
 						.formatted(this.path, this.encoding),
@@ -40,9 +53,14 @@ record TextFile(Path path, Charset encoding) {
 			.subscribeOn(Schedulers.boundedElastic());
 	}
 
-	private Flux<byte[]> pieces(InputStream in) {
-		Reader reader = this.encoding.equals(StandardCharsets.UTF_8) ? new UnicodeReader(in)
+	private Reader decode(InputStream file) throws IOException {
+		byte[] start = file.readNBytes(LONGEST_MARK);
+		InputStream in = new SequenceInputStream(new ByteArrayInputStream(start), file);
+		return MARK.matcher(HexFormat.of().formatHex(start)).lookingAt() ? new UnicodeReader(in)
 				: new InputStreamReader(in, this.encoding.newDecoder());
+	}
+
+	private static Flux<byte[]> pieces(Reader reader) {
 		CharBuffer buffer = CharBuffer.allocate(PIECE);
 		return Flux.generate((sink) -> {
 			try {

@@ -39,6 +39,12 @@ class TextFileTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "UTF-8, windows-1252", "UTF-16LE, windows-1252", "UTF-16BE, UTF-16LE", "UTF-32LE, UTF-32" })
+	void byteOrderMarkDecidesAlsoIfAnEncodingIsSet(Charset saved, String set) throws IOException {
+		assertThat(read(file("\ufeffCaf\u00e9".getBytes(saved), set))).isEqualTo(utf8("Caf\u00e9"));
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "", "a" })
 	void surrogatePairAtTheEndOfAPieceStaysWhole(String start) throws IOException {
 		byte[] text = utf8(start + "\ud835\udc00".repeat(100_000));
