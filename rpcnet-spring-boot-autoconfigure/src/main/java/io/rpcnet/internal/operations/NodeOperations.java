@@ -62,7 +62,7 @@ interface NodeOperations {
 	 *
 	 * @param node the node, as this node sees it
 	 * @param view its view
-	 * @param status why it shows none: UNIMPLEMENTED for a node of an earlier version
+	 * @param status why it shows none
 	 * @param failure the message of that failure
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)

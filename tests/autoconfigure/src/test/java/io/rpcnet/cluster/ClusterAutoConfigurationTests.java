@@ -175,11 +175,11 @@ class ClusterAutoConfigurationTests {
 	void contributorsAreAskedAtStart() {
 		this.enabledRunner
 			.withBean(NodeMetadataContributor.class,
-					() -> (metadata) -> metadata.rpcAddress("127.0.0.1:7945").contract("orders", 2).tag("k", "v"))
+					() -> (metadata) -> metadata.rpcAddress("127.0.0.1:7945").contract("orders", 2).entry("k", "v"))
 			.run((context) -> {
 				assertThat(self(context).isCallable()).isTrue();
 				assertThat(self(context).exports("orders", 2)).isTrue();
-				assertThat(self(context).hasTags(Map.of("k", "v"))).isTrue();
+				assertThat(self(context).entries()).containsEntry("k", "v");
 				assertThat(context.getBean(WorkerRegistry.class).all()).containsExactly(self(context));
 			});
 	}

@@ -85,11 +85,11 @@ public final class NodeDescriber {
 	/**
 	 * Add what the parts of an application contribute.
 	 * @param node the node as its properties describe it
-	 * @param contributors add addresses, contracts, tags and entries
+	 * @param contributors add addresses, contracts and entries
 	 * @return the node in the state {@link NodeState#UP}
 	 */
 	public static Node complete(Node node, List<NodeMetadataContributor> contributors) {
-		NodeMetadata metadata = new NodeMetadata(node.tags(), node.entries());
+		NodeMetadata metadata = new NodeMetadata(node.entries());
 		contributors.forEach((contributor) -> contributor.contribute(metadata));
 		return metadata.addTo(node.toBuilder().state(NodeState.UP)).build();
 	}

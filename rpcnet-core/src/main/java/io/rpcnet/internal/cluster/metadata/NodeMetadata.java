@@ -20,8 +20,6 @@ public final class NodeMetadata {
 
 	private final Set<NodeContract> contracts = new LinkedHashSet<>();
 
-	private final Map<String, String> tags;
-
 	private final Map<String, String> entries;
 
 	private @Nullable String rpcAddress;
@@ -30,11 +28,9 @@ public final class NodeMetadata {
 
 	/**
 	 * Create the metadata of a node.
-	 * @param tags the tags from the node's configuration properties
 	 * @param entries the node's existing entries
 	 */
-	public NodeMetadata(Map<String, String> tags, Map<String, String> entries) {
-		this.tags = new LinkedHashMap<>(tags);
+	public NodeMetadata(Map<String, String> entries) {
 		this.entries = new LinkedHashMap<>(entries);
 	}
 
@@ -59,19 +55,6 @@ public final class NodeMetadata {
 		Assert.hasText(name, "'name' must not be empty");
 		Assert.isTrue(version > 0, "'version' must be positive");
 		this.contracts.add(new NodeContract(name, version));
-		return this;
-	}
-
-	/**
-	 * Set a tag of this node.
-	 * @param name the tag's name
-	 * @param value the tag's value, which replaces an existing value
-	 * @return this
-	 */
-	public NodeMetadata tag(String name, String value) {
-		Assert.hasText(name, "'name' must not be empty");
-		Assert.notNull(value, "'value' must not be null");
-		this.tags.put(name, value);
 		return this;
 	}
 
@@ -115,7 +98,6 @@ public final class NodeMetadata {
 	public Node.Builder addTo(Node.Builder node) {
 		return node.rpcAddress(this.rpcAddress)
 			.contracts(List.copyOf(this.contracts))
-			.tags(this.tags)
 			.webAddress(this.webAddress)
 			.entries(this.entries);
 	}

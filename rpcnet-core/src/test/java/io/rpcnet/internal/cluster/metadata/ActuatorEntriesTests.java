@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ActuatorEntriesTests {
 
-	private final NodeMetadata metadata = new NodeMetadata(Map.of(), Map.of());
+	private final NodeMetadata metadata = new NodeMetadata(Map.of());
 
 	private final MockEnvironment environment = new MockEnvironment().withProperty("local.server.port", "8080")
 		.withProperty("local.management.port", "9090");

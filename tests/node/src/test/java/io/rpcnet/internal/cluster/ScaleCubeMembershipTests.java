@@ -312,10 +312,11 @@ class ScaleCubeMembershipTests {
 	void whenNodeSaysTooMuchThenStartFails() {
 		TestMember a = TestMember.create("a", (metadata) -> {
 			metadata.rpcAddress("127.0.0.1:7945").contract("text.WordCount", 1);
-			metadata.tag("big", "x".repeat(17_000));
+			metadata.entry("big", "x".repeat(17_000));
 		});
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> a.membership().start())
-			.satisfies((ex) -> assertThat(ex.analysis().getDescription()).contains("17190", "16384", "17023"))
+			.satisfies((ex) -> assertThat(ex.analysis().getDescription()).contains("17200", "16384", "1 tags take 16",
+					"everything else takes 17142"))
 			.satisfies((ex) -> assertThat(ex.analysis().getAction()).contains("Export fewer contracts",
 					"rpcnet.node.tags"));
 	}
