@@ -49,6 +49,9 @@ class TutorialIT {
 	// The first run of Maven may download plugins
 	private static final Duration TIMEOUT = Duration.ofMinutes(10);
 
+	/** Saves CPU time in short processes. */
+	private static final String JVM_OPTIONS = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
 	private static final Pattern INSTRUCTION = Pattern.compile("""
 			(?msx)
 			  ^\\.(\\S+)\\n //[^\\n]*\\n \\[source[^\\n]*\\n ----\\n (.*?) ^----$  # a file
@@ -88,8 +91,10 @@ class TutorialIT {
 					install(ROOT.resolve(module), module, version).resolve(jar));
 		}
 		// Maven reads all other artifacts from the repository of this build
-		installCommand("mvn", "'%s' -B -ntp '-Dmaven.repo.local=%s' '-Dmaven.repo.local.tail=%s' \"$@\"".formatted(
-				ROOT.resolve("mvnw"), this.machine.resolve("repository"), System.getProperty("localRepository")));
+		installCommand("mvn",
+				"'%s' -B -ntp '-Dmaven.repo.local=%s' '-Dmaven.repo.local.tail=%s' '-DargLine=%s' \"$@\"".formatted(
+						ROOT.resolve("mvnw"), this.machine.resolve("repository"), System.getProperty("localRepository"),
+						JVM_OPTIONS));
 		installCommand("rpcnet", "'%s' \"$@\" --timeout 1m".formatted(ROOT.resolve("rpcnet-cli/target/rpcnet")));
 	}
 
@@ -145,7 +150,7 @@ class TutorialIT {
 
 	private void startApplication(String command, String shown) throws IOException {
 		Path log = Files.createTempFile(this.machine, "application", ".log");
-		Process process = start("JDK_JAVA_OPTIONS=-XX:TieredStopAtLevel=1 exec " + command, log);
+		Process process = start("JDK_JAVA_OPTIONS='%s' exec %s".formatted(JVM_OPTIONS, command), log);
 		Pattern expected = pattern(shown);
 		await().atMost(TIMEOUT).until(() -> !process.isAlive() || expected.matcher(read(log)).matches());
 		assertThat(read(log)).as(command).matches(expected);
@@ -172,7 +177,7 @@ class TutorialIT {
 		variables.put("PATH", String.join(File.pathSeparator, this.machine.resolve("bin").toString(),
 				JAVA_HOME.resolve("bin").toString(), Script.DIRECTORY.toString(), System.getenv("PATH")));
 		variables.put("JAVA_HOME", JAVA_HOME.toString());
-		variables.put("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+		variables.put("MAVEN_OPTS", JVM_OPTIONS);
 		// Without a cache, the CLI leaves no process behind that creates a CDS archive
 		variables.put("XDG_CACHE_HOME", "/dev/null");
 		if (!command.startsWith("mvn ")) {
