@@ -1,7 +1,6 @@
 package io.rpcnet.internal.credentials;
 
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -30,13 +29,14 @@ public record TokenFile(Path path) implements RpcTokenProvider {
 			if (Files.size(this.path) > LARGEST) {
 				throw new IOException("'%s' is larger than %d bytes".formatted(this.path, LARGEST));
 			}
-			return TextFiles.decode(Files.readAllBytes(this.path));
+			String token = TextFiles.decode(Files.readAllBytes(this.path));
+			if (TextFiles.isGarbled(token)) {
+				throw new IOException("'%s' is not UTF-8 text: save it as UTF-8".formatted(this.path));
+			}
+			return token;
 		}
 		catch (NoSuchFileException ex) {
 			throw new IOException("'%s' does not exist".formatted(this.path), ex);
-		}
-		catch (CharacterCodingException ex) {
-			throw new IOException("'%s' is not UTF-8 text: save it as UTF-8".formatted(this.path), ex);
 		}
 	}
 

@@ -70,7 +70,7 @@ final class RevokedCertificates {
 		try {
 			this.lastRead = fileStates();
 			SerialNumbers numbers = read();
-			FailureAnalyzedException invalid = numbers.skipped();
+			FailureAnalyzedException invalid = numbers.invalidLine();
 			if (invalid != null) {
 				throw invalid;
 			}
@@ -151,7 +151,7 @@ final class RevokedCertificates {
 
 	// A mistyped line must neither block later revocations nor undo an earlier one
 	private Set<BigInteger> merged(SerialNumbers numbers) {
-		FailureAnalyzedException invalid = numbers.skipped();
+		FailureAnalyzedException invalid = numbers.invalidLine();
 		if (invalid == null) {
 			return numbers.all();
 		}

@@ -3,7 +3,6 @@ package io.rpcnet.internal.tls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.math.BigInteger;
-import java.nio.charset.CharacterCodingException;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Set;
@@ -45,7 +44,7 @@ final class SerialNumbers {
 
 	private long bytesLeft = MAX_FILE_SIZE.toBytes();
 
-	private @Nullable FailureAnalyzedException skipped;
+	private @Nullable FailureAnalyzedException invalidLine;
 
 	/**
 	 * Start with the serial numbers that are not in a file.
@@ -65,43 +64,38 @@ final class SerialNumbers {
 	}
 
 	/**
-	 * Add the serial numbers of a file, which has one a line. Other lines, and a file
-	 * that cannot be decoded, are skipped and reported by {@link #skipped()}.
+	 * Add the serial numbers of a file, which has one a line. Other lines are skipped,
+	 * and reported by {@link #invalidLine()}.
 	 * @param name the name of the file for messages
 	 * @throws IOException if the file cannot be read
 	 * @throws FailureAnalyzedException if the files are too large
 	 */
 	void add(String name, Resource file) throws IOException {
-		try {
-			// Concatenated files also have byte-order marks in the middle
-			addLines(name, TextFiles.decode(read(file)).replace("\ufeff", ""));
-		}
-		catch (CharacterCodingException ex) {
-			this.skipped = unusable("'%s' is not UTF-8 text, so none of its lines can be read.".formatted(name),
-					"Save it as UTF-8.");
-		}
-	}
-
-	private void addLines(String name, String text) {
 		int number = 0;
-		for (String line : text.lines().toList()) {
+		for (String line : text(file).lines().toList()) {
 			number++;
 			if (!line.isBlank() && !line.strip().startsWith("#")) {
 				BigInteger serial = parse(line);
 				if (serial != null) {
 					this.numbers.add(serial);
 				}
-				else if (this.skipped == null) {
-					this.skipped = unusable("line %d of '%s' is not a serial number.".formatted(number, name),
-							"Write one serial number per line, in hexadecimal, as 'openssl x509 -noout "
-									+ "-serial' prints them. A comment must be on a separate line that starts with "
-									+ "'#'.");
+				else if (this.invalidLine == null) {
+					this.invalidLine = invalid("line %d of '%s'".formatted(number, name), line);
 				}
 			}
 		}
 	}
 
-	private byte[] read(Resource file) throws IOException {
+	private static FailureAnalyzedException invalid(String place, String line) {
+		if (TextFiles.isGarbled(line)) {
+			return unusable(place + " is not UTF-8 text.", "Save the file as UTF-8.");
+		}
+		return unusable(place + " is not a serial number.",
+				"Write one serial number per line, in hexadecimal, as 'openssl x509 -noout -serial' prints them. "
+						+ "A comment must be on a separate line that starts with '#'.");
+	}
+
+	private String text(Resource file) throws IOException {
 		byte[] content;
 		try (InputStream in = file.getInputStream()) {
 			content = in.readNBytes((int) this.bytesLeft + 1);
@@ -112,7 +106,7 @@ final class SerialNumbers {
 					"Remove expired certificates, which are rejected anyway. If too many revoked "
 							+ "certificates remain, replace the certificate authority (CA) that issued them.");
 		}
-		return content;
+		return TextFiles.decode(content);
 	}
 
 	/**
@@ -124,11 +118,10 @@ final class SerialNumbers {
 	}
 
 	/**
-	 * Return the failure for a file that cannot be decoded, or else for the first line
-	 * that is not a serial number, or null.
+	 * Return the failure for the first line that is not a serial number, or null.
 	 */
-	@Nullable FailureAnalyzedException skipped() {
-		return this.skipped;
+	@Nullable FailureAnalyzedException invalidLine() {
+		return this.invalidLine;
 	}
 
 	Set<BigInteger> all() {

@@ -159,25 +159,23 @@ class RevokedCertificatesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "windows-1252, # M\u00fcller", "UTF-16LE, # stolen", "UTF-16BE, # stolen", "UTF-32LE, \ufeff# stolen",
+	@CsvSource({ "windows-1252, M\u00fcller", "UTF-16LE, # stolen", "UTF-16BE, # stolen", "UTF-32LE, \ufeff# stolen",
 			"UTF-32BE, \ufeff# stolen" })
 	void whenFileHasAnotherEncodingThenStartupFails(String charset, String comment) throws Exception {
 		Path file = Files.write(this.folder.resolve("revoked"), (comment + "\r\n5f0c").getBytes(charset));
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> read(file)).satisfies((failure) -> {
 			assertThat(failure.analysis().getDescription()).contains(file.toUri() + "' is not UTF-8");
-			assertThat(failure.analysis().getAction()).isEqualTo("Save it as UTF-8.");
+			assertThat(failure.analysis().getAction()).isEqualTo("Save the file as UTF-8.");
 		});
 	}
 
 	@Test
-	void fileThatCannotBeDecodedNeitherBlocksOtherFilesNorUndoesARevocation(CapturedOutput output) throws Exception {
-		Path other = Files.createFile(this.folder.resolve("other"));
+	void commentInAnotherEncodingDoesNotBlockARevocation(CapturedOutput output) throws Exception {
 		Path file = write("5f0c\n");
-		RevokedCertificates revoked = read(file, other);
-		Files.writeString(file, "# M\u00fcller\n", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
-		Files.writeString(other, "5f0d\n");
+		RevokedCertificates revoked = read(file);
+		Files.writeString(file, "# Jos\u00e9\n5f0d\n", StandardCharsets.ISO_8859_1, StandardOpenOption.APPEND);
 		assertThat(revoked.refresh()).isTrue();
-		assertThat(output).contains("Revoked certificates: 2").doesNotContain("no longer revoked");
+		assertThat(output).contains("Revoked certificates: 2").doesNotContain("UTF-8");
 	}
 
 	@Test
