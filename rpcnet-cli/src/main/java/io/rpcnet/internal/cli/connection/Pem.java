@@ -53,7 +53,7 @@ final class Pem {
 			key = PemContent.of(this.text).getPrivateKey(this.file.password());
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
-			throw unreadableKey();
+			throw unreadableKey(owner);
 		}
 		// TLS would silently send no certificate
 		if (key == null || !key.getAlgorithm().equals(owner.getAlgorithm())) {
@@ -63,20 +63,24 @@ final class Pem {
 		return key;
 	}
 
-	private CallFailedException unreadableKey() {
-		String conversion = "openssl pkcs8 -topk8 -v2 aes256 -in %s -out key.pem".formatted(this.file);
+	private CallFailedException unreadableKey(PublicKey owner) {
 		if (!this.text.contains("PRIVATE KEY")) {
 			return this.file.unusable("contains no private key in PEM format.",
 					"Specify the key with --key. Convert DER with 'openssl pkey -inform der'.");
 		}
-		if (!this.text.contains("ENCRYPTED PRIVATE KEY")) {
-			return this.file.unusable("contains a key that is corrupt, or whose format is not supported.",
-					"Convert it: " + conversion);
+		boolean encrypted = this.text.contains("ENCRYPTED");
+		if (encrypted && this.file.password() == null) {
+			return this.file.unusable("contains an encrypted key.", "Specify its password with --key-password.");
 		}
-		return (this.file.password() != null)
-				? this.file.unusable("contains a key that the password does not decrypt.",
-						"Check --key-password. If it is correct, convert the key: " + conversion)
-				: this.file.unusable("contains an encrypted key.", "Specify its password with --key-password.");
+		String conversion = "openssl pkey -in " + this.file + (encrypted ? " -aes256" : "")
+				+ (owner.getAlgorithm().equals("EC") ? " -ec_param_enc named_curve" : "") + " -out key.pem";
+		if (encrypted) {
+			return this.file.unusable(
+					"contains a key that cannot be decrypted: the password is wrong, or the format is not supported.",
+					"Check --key-password. If it is correct, convert the key, with a password in ASCII: " + conversion);
+		}
+		return this.file.unusable("contains a key that is corrupt, or whose format is not supported.",
+				"Restore its line breaks if they are lost, or convert it: " + conversion);
 	}
 
 }

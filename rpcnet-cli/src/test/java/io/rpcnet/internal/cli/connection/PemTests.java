@@ -101,7 +101,13 @@ class PemTests {
 		PublicKey owner = this.node.getKeyPair().getPublic();
 		assertThat(pem("ENCRYPTED PRIVATE KEY", encrypted, PASSWORD).key(owner)).isEqualTo(this.key);
 		assertFails(() -> pem("ENCRYPTED PRIVATE KEY", encrypted, null).key(owner), "with --key-password");
-		assertFails(() -> pem("ENCRYPTED PRIVATE KEY", encrypted, "wrong").key(owner), "password does not decrypt");
+		assertFails(() -> pem("ENCRYPTED PRIVATE KEY", encrypted, "wrong").key(owner), "the password is wrong");
+	}
+
+	@Test
+	void conversionOfAnUnreadableKeyAlsoNamesItsCurve() {
+		assertFails(() -> pem("EC PRIVATE KEY", new byte[8], null).key(this.node.getKeyPair().getPublic()),
+				"-ec_param_enc named_curve -out key.pem");
 	}
 
 	private static byte[] encrypt(PrivateKey key) throws Exception {
@@ -141,7 +147,7 @@ class PemTests {
 	@Test
 	void saysHowToConvertOtherFormats() {
 		assertFails(() -> pem("OPENSSH PRIVATE KEY", new byte[3], null).key(this.node.getKeyPair().getPublic()),
-				"openssl pkcs8 -topk8");
+				"openssl pkey -in");
 		assertFails(() -> ClientCertificate.read(file(this.node.getCertificate().getEncoded(), null), null, null),
 				"openssl x509 -inform der");
 	}
