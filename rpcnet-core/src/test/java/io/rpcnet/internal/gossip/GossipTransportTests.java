@@ -249,7 +249,10 @@ class GossipTransportTests {
 		GossipTransport from = bind(new GossipTransport(null, null, 2), 0);
 		List<GossipTransport> others = List.of(listen(null), listen(null), listen(null));
 		for (GossipTransport other : others) {
+			CompletableFuture<Message> received = other.listen().next().toFuture();
 			StepVerifier.create(from.send(other.address(), message(from, "c"))).expectComplete().verify(SOON);
+			// A message may be sent before its connection is accepted
+			assertThat(received).succeedsWithin(SOON);
 		}
 		Awaitility.await().atMost(CLOSE_TIMEOUT).until(() -> !others.get(0).isConnected());
 		assertThat(others.get(1).isConnected()).isTrue();

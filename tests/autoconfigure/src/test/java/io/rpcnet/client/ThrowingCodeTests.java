@@ -91,6 +91,8 @@ class ThrowingCodeTests {
 		Service.neighbours = Sinks.one();
 		this.neighbours = Stream.of(plain, intercepted).map((side) -> side.remote().neighbour().toFuture()).toList();
 		await().until(() -> plain.open().requests() + intercepted.open().requests() == 2);
+		// A call is open before it has passed the interceptors
+		await().until(() -> Service.neighbours.currentSubscriberCount() == 2);
 	}
 
 	@AfterEach

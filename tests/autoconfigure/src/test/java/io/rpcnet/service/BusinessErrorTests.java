@@ -197,6 +197,9 @@ class BusinessErrorTests {
 				.find("rpc.errors")
 				.tag("method", "report")
 				.counter() != null);
+		// The call is reported after it is counted
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(output).contains("The handler of a one-way call to 'errors.Stock.report'"));
 		assertThat(output).doesNotContain("Dropped a one-way call");
 	}
 

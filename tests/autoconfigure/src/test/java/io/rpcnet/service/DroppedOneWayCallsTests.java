@@ -165,6 +165,10 @@ class DroppedOneWayCallsTests {
 				.find("rpc.errors")
 				.tag("method", "fail")
 				.counter() != null);
+		// The call is reported after it is counted
+		Awaitility.await()
+			.atMost(SOON)
+			.untilAsserted(() -> assertThat(output).contains("The handler of a one-way call to 'drop.Sales.fail'"));
 		assertThat(dropped(this.server)).isEqualTo(2);
 	}
 

@@ -37,6 +37,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -99,6 +100,8 @@ class ShedRequestTests {
 		first.dispose();
 		vanishing.dispose();
 		Awaitility.await().until(() -> waiting.get() == 0);
+		// A slot is given back after its handler is cancelled
+		Awaitility.await().until(() -> this.server.getBean(RequestLimits.class).inFlight().requests() == 0);
 		Disposable again = late.requestResponse(request("shed.Slow.never")).subscribe();
 		Awaitility.await().until(() -> waiting.get() == 1);
 		assertAnswers(late, "shed.Slow.quick");

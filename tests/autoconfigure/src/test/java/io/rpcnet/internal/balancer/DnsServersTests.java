@@ -112,6 +112,8 @@ class DnsServersTests {
 		await().atMost(SOON).until(() -> one.release.currentSubscriberCount() == 1);
 		this.dns.set(NAME, TWO);
 		await().atMost(SOON).until(() -> connections().equals(addresses(TWO)));
+		// Otherwise, the only open connection could be the old one
+		awaitCalled(TWO);
 		one.release.tryEmitEmpty();
 		assertThat(held.get(1, TimeUnit.MINUTES)).isEqualTo(ONE);
 		await().atMost(SOON).until(() -> this.client.getBean(ClientRuntime.class).openConnections() == 1);

@@ -450,8 +450,10 @@ class RetryTests {
 		}
 
 		private Mono<String> call(String text) {
+			Mono<String> result = this.answer.apply(text);
+			// Last, so that a call that is counted can be released
 			this.calls.incrementAndGet();
-			return this.answer.apply(text);
+			return result;
 		}
 
 		private Mono<String> hang(String text) {
