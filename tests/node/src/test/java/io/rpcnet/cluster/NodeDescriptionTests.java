@@ -47,6 +47,8 @@ class NodeDescriptionTests {
 
 	@Test
 	void changesReachOthersAndSubscribers() {
+		// Listeners hear of a change after the view shows it
+		Awaitility.await().atMost(SOON).until(() -> this.other.events().stream().anyMatch(NodeJoined.class::isInstance));
 		List<ClusterEvent> events = new CopyOnWriteArrayList<>();
 		Disposable subscription = this.other.membership().events().subscribe(events::add);
 		Map<String, String> tags = new HashMap<>(Map.of("canary", "yes"));
@@ -54,7 +56,9 @@ class NodeDescriptionTests {
 		this.node.membership().changeTags(tags);
 		this.node.membership().changeEntries(Map.of("shop.shelf", "any text, with = and \u00e4"));
 		Node changed = this.node.membership().changeWeight(10);
-		Awaitility.await().atMost(SOON).until(() -> seen().equals(changed));
+		Awaitility.await()
+			.atMost(SOON)
+			.until(() -> seen().equals(changed) && events.stream().map(ClusterEvent::node).anyMatch(changed::equals));
 		assertThat(seen().weight()).isEqualTo(10);
 		assertThat(seen().tags()).containsExactly(Map.entry("canary", "yes"));
 		assertThat(seen().entries()).containsExactly(Map.entry("shop.shelf", "any text, with = and \u00e4"));

@@ -54,8 +54,14 @@ class ClusterDrainTests {
 		worker(director, "two");
 		Work work = director.getBean(Work.class);
 		Awaitility.await().atMost(SOON).until(() -> namesOf(work).equals(Set.of("one", "two")));
+		// The load balancer is an earlier listener, and hears after the view has changed
+		CompletableFuture<?> heard = director.getBean(ClusterMembership.class)
+			.events()
+			.filter((event) -> event.node().state() == NodeState.DRAINING)
+			.next()
+			.toFuture();
 		one.getBean(RpcDrain.class).drain();
-		Awaitility.await().atMost(SOON).until(() -> stateOf("one", director) == NodeState.DRAINING);
+		Awaitility.await().atMost(SOON).until(() -> heard.isDone() && stateOf("one", director) == NodeState.DRAINING);
 		assertThat(director.getBean(WorkerRegistry.class).all()).extracting(Node::label).containsExactly("two");
 		assertThat(namesOf(work)).containsExactly("two");
 		assertThat(one.getBean(ClusterReadiness.class).judge().ready()).isFalse();

@@ -169,7 +169,10 @@ class CallMetersTests {
 	@Test
 	void countsWhatIsCancelledAndWhatIsTooLate() {
 		remote.never(RpcContext.ofDeadlineAfter(Duration.ofMillis(50))).onErrorComplete().block(SOON);
-		remote.never(null).subscribe().dispose();
+		assertSoon(this.server, "rpc_requests_in_flight{side=\"server\"} 0.0");
+		Disposable call = remote.never(null).subscribe();
+		assertSoon(this.server, "rpc_requests_in_flight{side=\"server\"} 1.0");
+		call.dispose();
 		assertSoon(client, "side=\"client\",status=\"DEADLINE_EXCEEDED\"} 1.0");
 		assertSoon(client, "side=\"client\",status=\"CANCELLED\"} 1.0");
 		assertSoon(this.server, "rpc_requests_in_flight{side=\"server\"} 0.0");
@@ -214,9 +217,9 @@ class CallMetersTests {
 	void sumsUpPayloadsInEachDirection() {
 		remote.bytes(new byte[100]).block(SOON);
 		assertSoon(this.server, "rpc_payload_bytes_sum{direction=\"in\",side=\"server\"} 100.0");
-		assertThat(scrape(this.server)).contains("rpc_payload_bytes_sum{direction=\"out\",side=\"server\"} 50.0");
-		assertThat(scrape(client)).contains("rpc_payload_bytes_sum{direction=\"out\",side=\"client\"} 100.0",
-				"rpc_payload_bytes_sum{direction=\"in\",side=\"client\"} 50.0");
+		assertSoon(this.server, "rpc_payload_bytes_sum{direction=\"out\",side=\"server\"} 50.0");
+		assertSoon(client, "rpc_payload_bytes_sum{direction=\"out\",side=\"client\"} 100.0");
+		assertSoon(client, "rpc_payload_bytes_sum{direction=\"in\",side=\"client\"} 50.0");
 	}
 
 	@Test

@@ -181,7 +181,7 @@ class ConnectionLimitsTests {
 			deaf.send(RawPeer
 				.framed(RequestStreamFrameCodec.encode(FrameAllocator.INSTANCE, 1, false, 100, null, request)));
 			Awaitility.await().until(() -> this.listener.closed() == 1);
-			assertThat(this.listener.seen()).containsExactly("cancel");
+			Awaitility.await().untilAsserted(() -> assertThat(this.listener.seen()).containsExactly("cancel"));
 		}
 	}
 

@@ -110,9 +110,11 @@ class CalledNodeMetersTests {
 	void whenNodeDoesNotRespondInTimeThenThatIsItsFailure() {
 		work.never(RpcContext.ofDeadlineAfter(Duration.ofMillis(500))).onErrorComplete().block(SOON);
 		awaitCount(1);
-		// The deadline counts from an earlier moment than the time of the node
-		assertThat(latency().max(TimeUnit.MILLISECONDS)).isGreaterThan(100);
-		assertThat(failures()).isEqualTo(1);
+		Awaitility.await().atMost(SOON).untilAsserted(() -> {
+			// The deadline counts from an earlier moment than the time of the node
+			assertThat(latency().max(TimeUnit.MILLISECONDS)).isGreaterThan(100);
+			assertThat(failures()).isEqualTo(1);
+		});
 	}
 
 	@Test

@@ -27,6 +27,7 @@ import io.rsocket.metadata.TracingMetadataCodec;
 import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +151,12 @@ class TracingTests {
 	void cancelledCallEndsItsSpansWithoutAnError() {
 		StepVerifier.create(applications.remote().endless()).thenAwait(Duration.ofMillis(1)).thenCancel().verify();
 		StepVerifier.create(applications.remote().endlessStream()).expectNextCount(1).thenCancel().verify();
+		// The first call has a second span only if it has reached the server
+		Awaitility.await()
+			.until(() -> applications.exported()
+				.stream()
+				.filter((span) -> span.getName().endsWith("endlessStream"))
+				.count() >= 2);
 		assertThat(applications.spans(3)).filteredOn((span) -> !span.getName().endsWith("endless"))
 			.hasSize(2)
 			.allSatisfy((span) -> {
@@ -273,7 +280,8 @@ class TracingTests {
 	void traceOfZipkinIsContinued() {
 		send(WellKnownMimeType.MESSAGE_RSOCKET_TRACING_ZIPKIN.getString(),
 				TracingMetadataCodec.encode128(ByteBufAllocator.DEFAULT, 1, 2, 3, TracingMetadataCodec.Flags.SAMPLE));
-		SpanData span = applications.spans(1).get(0);
+		// The two spans of the nested call end first
+		SpanData span = applications.spans(3).get(0);
 		assertThat(span.getTraceId()).isEqualTo("00000000000000010000000000000002");
 		assertThat(span.getParentSpanId()).isEqualTo("0000000000000003");
 	}
@@ -281,7 +289,7 @@ class TracingTests {
 	@Test
 	void malformedTraceIsIgnored() {
 		send("message/x.rpcnet.call.v0", Unpooled.wrappedBuffer(new byte[] { 3, 2, 0, 1 }));
-		assertThat(applications.spans(1).get(0).getParentSpanContext().isValid()).isFalse();
+		assertThat(applications.spans(3).get(0).getParentSpanContext().isValid()).isFalse();
 	}
 
 	private static void send(String mimeType, ByteBuf content) {

@@ -116,7 +116,8 @@ class RpcEndpointTests {
 		Awaitility.await()
 			.untilAsserted(
 					() -> assertThat(get(caller, "").get("connections")).hasToString("{\"server\":0,\"client\":1}"));
-		assertThat(get(worker, "").get("connections").get("server").asInt()).isOne();
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(get(worker, "").get("connections").get("server").asInt()).isOne());
 		var stream = caller.getBean(Orders.class).watch("tea").subscribe();
 		Awaitility.await()
 			.untilAsserted(() -> assertThat(get(worker, "").get("inFlight"))

@@ -125,8 +125,13 @@ class CoordinatedDrainTests {
 
 	@Test
 	void whenDrainedAndResumedAtATimeThenWhatIsToldAgreesWithTheState() throws Exception {
-		race(() -> this.drain.drain(), () -> this.drain.resume(), () -> this.drain.drain(), () -> this.drain.resume());
+		AtomicInteger changes = new AtomicInteger();
+		Runnable draining = () -> changes.addAndGet(this.drain.drain() ? 1 : 0);
+		Runnable resuming = () -> changes.addAndGet(this.drain.resume() ? 1 : 0);
+		race(draining, resuming, draining, resuming);
 		boolean active = this.drain.state() == RpcDrain.State.ACTIVE;
+		// Each change is told to the cluster and to readiness
+		Awaitility.await().atMost(SOON).until(() -> this.told.size() == 2 * changes.get());
 		Awaitility.await()
 			.atMost(SOON)
 			.until(() -> this.ready.get() == active
