@@ -439,8 +439,9 @@ class ArchitectureTests {
 
 	/** Return the top-level classes that have access to arbitrary beans. */
 	private static Stream<JavaClass> beanUsers() {
+		Map<JavaClass, Boolean> givesAccess = new HashMap<>();
 		return classes.stream()
-			.filter((type) -> usedTypes(type).anyMatch((used) -> isContainer(used) || wrapsContainer(used)))
+			.filter((type) -> usedTypes(type).anyMatch((used) -> givesAccess.computeIfAbsent(used, (key) -> isContainer(key) || wrapsContainer(key))))
 			.map(ArchitectureTests::topLevel)
 			.distinct();
 	}
