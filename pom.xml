@@ -110,8 +110,8 @@
 		<test.jvm.economy>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=240m -Djdk.attach.allowAttachSelf=true ${test.jvm.verification} -Dkeystore.pkcs12.keyPbeIterationCount=1 -Dkeystore.pkcs12.certPbeIterationCount=1 -Dkeystore.pkcs12.macIterationCount=1 -Dreactor.netty.ioShutdownQuietPeriod=0</test.jvm.economy>
 		<test.jvm.verification>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.verification>
 		<spring-boot.aot.jvmArguments>${test.jvm.economy}</spring-boot.aot.jvmArguments>
-		<!-- One for two cores, as modules run side by side, too: many processes need a third more CPU time for the same
-		tests. Each class runs alone in its process: leaks are told by class. -->
+		<!-- One for two cores, unless a module sets more: modules run side by side, and each process needs CPU time to warm
+		up. Each class runs alone in its process: leaks are told by class. -->
 		<test.processes>0.5C</test.processes>
 	</properties>
 	<!--

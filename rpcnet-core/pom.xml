@@ -12,8 +12,8 @@
 	<description>The RPC runtime and cluster membership. It has no public API.</description>
 	<properties>
 		<test.print-classes>false</test.print-classes>
-		<!-- Most modules wait for these tests, so they get all cores. -->
-		<test.processes>1C</test.processes>
+		<!-- Most modules wait for these tests, so they must keep all cores busy. -->
+		<test.processes>1.5C</test.processes>
 	</properties>
 	<dependencies>
 		<dependency>

@@ -15,6 +15,8 @@
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.install.skip>true</maven.install.skip>
 		<test.print-classes>false</test.print-classes>
+		<!-- In one process, these tests would keep running long after all other modules. -->
+		<test.processes>1C</test.processes>
 	</properties>
 	<dependencies>
 		<dependency>

@@ -155,6 +155,7 @@
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
+					<forkCount>${test.processes}</forkCount>
 					<systemPropertyVariables>
 						<!-- The fixtures' BlockHound would report the idle in-memory event loops of @RpcTest. -->
 						<junit.jupiter.extensions.autodetection.enabled>false</junit.jupiter.extensions.autodetection.enabled>
@@ -170,4 +171,13 @@
 			</plugin>
 		</plugins>
 	</build>
+	<profiles>
+		<profile>
+			<!-- The slow tests of this module mostly wait, and start after most other modules. -->
+			<id>whole</id>
+			<properties>
+				<test.processes>1C</test.processes>
+			</properties>
+		</profile>
+	</profiles>
 </project>
