@@ -441,7 +441,8 @@ class ArchitectureTests {
 	private static Stream<JavaClass> beanUsers() {
 		Map<JavaClass, Boolean> givesAccess = new HashMap<>();
 		return classes.stream()
-			.filter((type) -> usedTypes(type).anyMatch((used) -> givesAccess.computeIfAbsent(used, (key) -> isContainer(key) || wrapsContainer(key))))
+			.filter((type) -> usedTypes(type).anyMatch(
+					(used) -> givesAccess.computeIfAbsent(used, (key) -> isContainer(key) || wrapsContainer(key))))
 			.map(ArchitectureTests::topLevel)
 			.distinct();
 	}

@@ -48,7 +48,9 @@ class NodeDescriptionTests {
 	@Test
 	void changesReachOthersAndSubscribers() {
 		// Listeners hear of a change after the view shows it
-		Awaitility.await().atMost(SOON).until(() -> this.other.events().stream().anyMatch(NodeJoined.class::isInstance));
+		Awaitility.await()
+			.atMost(SOON)
+			.until(() -> this.other.events().stream().anyMatch(NodeJoined.class::isInstance));
 		List<ClusterEvent> events = new CopyOnWriteArrayList<>();
 		Disposable subscription = this.other.membership().events().subscribe(events::add);
 		Map<String, String> tags = new HashMap<>(Map.of("canary", "yes"));
