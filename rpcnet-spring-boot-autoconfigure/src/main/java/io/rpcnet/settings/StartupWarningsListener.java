@@ -6,14 +6,15 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.lifecycle.WarningProperties;
 
 /**
- * Gives an application its {@link StartupWarnings}, and verifies them before its runners
- * are called.
+ * Gives an application its {@link StartupWarnings}. Fails on errors before any server
+ * starts, and on fatal warnings before the runners are called.
  */
 final class StartupWarningsListener implements SpringApplicationRunListener {
 
@@ -28,6 +29,7 @@ final class StartupWarningsListener implements SpringApplicationRunListener {
 				? Binder.get(context.getEnvironment()).bindOrCreate(PREFIX, WarningProperties.class)
 				: StartupWarnings.DEFAULTS);
 		context.getBeanFactory().registerSingleton(StartupWarnings.BEAN, warnings);
+		context.getBeanFactory().registerSingleton("rpcStartupErrors", new FirstPhase(warnings.collectErrors()));
 		this.unbind = warnings.bind();
 	}
 
@@ -44,6 +46,34 @@ final class StartupWarningsListener implements SpringApplicationRunListener {
 	@Override
 	public void failed(@Nullable ConfigurableApplicationContext context, Throwable exception) {
 		this.unbind.run();
+	}
+
+	/**
+	 * Runs a check after all singletons are initialized, and before the first one starts.
+	 *
+	 * @param check throws an exception to prevent the startup
+	 */
+	private record FirstPhase(Runnable check) implements SmartLifecycle {
+
+		@Override
+		public void start() {
+			this.check.run();
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
+		@Override
+		public int getPhase() {
+			return Integer.MIN_VALUE;
+		}
+
 	}
 
 }

@@ -12,6 +12,9 @@ import org.slf4j.helpers.MessageFormatter;
  * Applications refer to their {@link #id() ids}, so never rename a constant. Conditions
  * that come and go at runtime, such as an expired certificate, are ordinary log messages.
  * <p>
+ * A finding that means a wrong result, lost data or a leak is an error: see
+ * {@link #failFor}. Any other finding is a warning: see {@link #reportFor}.
+ * <p>
  * The guide's table of warnings is generated from the Javadoc of the constants. Each has
  * two paragraphs: when the warning appears, and "Fix:" with what to do.
  */
@@ -487,6 +490,25 @@ public enum StartupWarning {
 	public void reportFor(Object subject, Logger logger, String format, @Nullable Object... arguments) {
 		StartupWarnings.current()
 			.report(this, subject.toString(), logger, MessageFormatter.basicArrayFormat(format, arguments));
+	}
+
+	/**
+	 * Prevent the startup of the current application, unless it ignores this finding.
+	 */
+	public void fail(String format, @Nullable Object... arguments) {
+		failFor("", format, arguments);
+	}
+
+	/**
+	 * Prevent the startup of the current application because of one of its parts, unless
+	 * it ignores this finding. The failure is thrown at once if the application has
+	 * already started.
+	 * @param subject the name of a class, a contract or a property
+	 * @param format the problem and its fix on one line. Further lines, such as YAML, are
+	 * shown once below all findings that have them
+	 */
+	public void failFor(Object subject, String format, @Nullable Object... arguments) {
+		StartupWarnings.current().fail(this, subject.toString(), MessageFormatter.basicArrayFormat(format, arguments));
 	}
 
 	/**

@@ -22,8 +22,8 @@ import org.springframework.util.PatternMatchUtils;
 import io.rpcnet.lifecycle.WarningProperties;
 
 /**
- * Logs each {@link StartupWarning} of one application once, unless
- * {@link WarningProperties} silences it, and fails the startup if these ask for it.
+ * Receives the findings of one application, and applies {@link WarningProperties} to
+ * them. A warning is logged once, and an error prevents the startup.
  * <p>
  * Some warnings arise before any bean exists, so the instance is bound to the thread that
  * starts the application. A check that can run later, or on another thread, binds it with
@@ -46,6 +46,8 @@ public final class StartupWarnings {
 	private final Set<String> reported = new ConcurrentSkipListSet<>();
 
 	private final Set<String> fatal = new ConcurrentSkipListSet<>();
+
+	private final StartupErrors errors = new StartupErrors(this.ignored);
 
 	private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
@@ -70,13 +72,13 @@ public final class StartupWarnings {
 		return false;
 	}
 
-	/** Return the instance of an application, or else one that only logs. */
+	/** Return the instance of an application, or else one with the default properties. */
 	public static StartupWarnings of(ObjectProvider<StartupWarnings> application) {
 		StartupWarnings registered = application.getIfAvailable();
 		return (registered != null) ? registered : new StartupWarnings(DEFAULTS);
 	}
 
-	/** Return the instance that is bound to this thread, or else one that only logs. */
+	/** Return the instance of this thread, or else one with the default properties. */
 	public static StartupWarnings current() {
 		StartupWarnings bound = current.get();
 		return (bound != null) ? bound : new StartupWarnings(DEFAULTS);
@@ -134,6 +136,29 @@ public final class StartupWarnings {
 		if (!lines.isEmpty()) {
 			logger.warn("{}", list(heading, lines));
 		}
+	}
+
+	void fail(StartupWarning warning, String subject, String message) {
+		if (!ignores(warning, subject)) {
+			this.errors.add(Printable.text(name(warning, subject)), message);
+		}
+	}
+
+	/**
+	 * Collect errors instead of throwing the first one.
+	 * @return the action that ends this, and throws all of them as one failure
+	 */
+	public Runnable collectErrors() {
+		this.errors.setCollecting(true);
+		return () -> {
+			this.errors.setCollecting(false);
+			requireNoErrors();
+		};
+	}
+
+	/** Throw the errors that have been collected so far. */
+	public void requireNoErrors() {
+		this.errors.requireNone();
 	}
 
 	/** Return the line to log, or null if it is ignored or has been logged before. */

@@ -226,7 +226,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			PayloadCodecs.prepareAside(this.formats);
 		}
 		return new Client(type, contract.name(), balancer, new BroadcastNodes(balancer, this.connections), methods,
-				contract.renamedMethods(), this.fallbacks.apply(type));
+				contract.renamedMethods(), this.fallbacks.apply(type), this.warnings);
 	}
 
 	private ClientMethod method(ContractMethod method, int version, NodeSelector selector, ContractSettings own,
@@ -293,10 +293,11 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	 * @param methods the methods by name, without those that cannot be called
 	 * @param renamed the names that differ from those of the Java methods
 	 * @param fallback responds to failed calls, or null
+	 * @param startup prevents the calls of an application that will fail to start
 	 */
 	private record Client(Class<?> type, String name, LoadBalancingSelector balancer, BroadcastNodes all,
-			Map<String, ClientMethod> methods, Map<Method, String> renamed,
-			@Nullable ClientFallback fallback) implements ClientHandler {
+			Map<String, ClientMethod> methods, Map<Method, String> renamed, @Nullable ClientFallback fallback,
+			StartupWarnings startup) implements ClientHandler {
 
 		private static final Object[] NO_ARGUMENTS = {};
 
@@ -307,7 +308,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		private Client with(UnaryOperator<ClientMethod> change) {
 			Map<String, ClientMethod> changed = new HashMap<>(this.methods);
 			changed.replaceAll((name, method) -> change.apply(method));
-			return new Client(this.type, this.name, this.balancer, this.all, changed, this.renamed, this.fallback);
+			return new Client(this.type, this.name, this.balancer, this.all, changed, this.renamed, this.fallback,
+					this.startup);
 		}
 
 		@Override
@@ -336,6 +338,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			if (called == null) {
 				throw new UnsupportedOperationException("Not a remote method: " + method.toGenericString());
 			}
+			this.startup.requireNoErrors();
 			return ClientInvoker.invoke(called, given, this.fallback);
 		}
 
