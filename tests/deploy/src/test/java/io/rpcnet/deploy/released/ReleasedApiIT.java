@@ -110,7 +110,7 @@ class ReleasedApiIT {
 		return incompatible(api.select(compared)).stream().map(JApiClass::getFullyQualifiedName);
 	}
 
-	// Compares the released jar of a type with a copy that lacks one member
+	// Compares the released jars with a copy that lacks one member
 	private List<JApiClass> compareWithout(String type, String member) throws IOException {
 		String entry = type.replace('.', '/') + ".class";
 		Path library = releasedJarWith(entry);
@@ -125,7 +125,8 @@ class ReleasedApiIT {
 				code.write(out);
 			}
 		}
-		return compare(List.of(library), List.of(changed));
+		List<Path> before = jars(released);
+		return compare(before, before.stream().map((jar) -> jar.equals(library) ? changed : jar).toList());
 	}
 
 	private static Path releasedJarWith(String entry) throws IOException {
