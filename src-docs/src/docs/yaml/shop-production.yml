@@ -30,7 +30,6 @@ rpcnet:
   certificates:
     revoked: optional:file:/etc/shop/certs/revoked
   security:
-    default-rule: authenticated
     identities: # for the rpcnet command
       "[operator.example.org]": rpcnet:read, rpcnet:messages, rpcnet:control
       "[shop.example.org]": rpcnet:read

@@ -95,6 +95,10 @@ import java.lang.annotation.Target;
  * requires {@code staff}, the application fails to start. Remove one of the two
  * annotations, or set the property of rank 3.
  * <p>
+ * A property of rank 1 also restricts the renamed overloads of its method that have no
+ * rule of rank 1 or 2. Their callers must satisfy both that property and the rule that
+ * would otherwise apply.
+ * <p>
  * If a class implements two contracts, or two versions of a contract, an annotation in
  * one contract does not apply to the other. The node logs a warning if a method has a
  * rule in only one of them.

@@ -14,7 +14,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * wildcard. This includes forwarded contracts, but never built-in ones. By default, none
  * are offered.
  * @param anonymous Contracts that may be called over HTTP without authentication, with
- * '*' as a wildcard. Their access rules still apply.
+ * '*' as a wildcard. Their access rules still apply, and so does the default rule if it
+ * is set or any method has a rule.
  * @param path Path under which the contracts are offered. It must not be the root path.
  * @param readTimeout Time in which the next 16KB of a request body, or its end, must
  * arrive. A slower request is rejected with status 408.

@@ -13,8 +13,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param defaultRule Access rule for methods without an explicit rule: 'permit' allows
  * any caller, 'authenticated' requires a valid token or certificate, and 'deny' rejects
- * all callers. Defaults to 'authenticated' if any method has a rule, otherwise to
- * 'permit'.
+ * all callers. Defaults to 'authenticated' if the application has any access rule, an
+ * issuer, an introspector, 'identities' or method security, otherwise to 'permit'.
  * @param enforce Whether to reject calls that violate an access rule. If false, such
  * calls are logged, counted and, except for 'rpcnet.Node', executed.
  * @param identities Permissions of callers without a token, by certificate identity: a

@@ -12,15 +12,18 @@ import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.ApplicationBeans;
+import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.migration.OtherServerReview;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
+import io.rpcnet.internal.security.review.FilterChainCheck;
+import io.rpcnet.internal.security.review.MethodSecurity;
 import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.BoundProperties;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
- * Auto-configuration of the access rules that authorize calls. Without any rule, any
- * caller that can connect may call every method.
+ * Auto-configuration of the access rules that authorize calls.
  *
  * @since 0.1.0
  */
@@ -35,8 +38,12 @@ public final class AccessRulesAutoConfiguration {
 		RuleSettings settings = RuleSettings.read(properties, environment,
 				ApplicationProperties.readBy(beans, SecurityProperties.class));
 		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);
-		return new AccessRules(settings, (contract) -> PatternMatchUtils.simpleMatch(offered, contract)
-				&& new ApplicationBeans(beans).hasFilterChain());
+		ApplicationBeans own = new ApplicationBeans(beans);
+		boolean filterChain = own.hasFilterChain();
+		MethodSecurity methods = MethodSecurity.of(beans::containsBean);
+		return new AccessRules(settings, (contract) -> filterChain && PatternMatchUtils.simpleMatch(offered, contract),
+				methods.enabled() || own.hasIssuer(JwtProperties.of(environment)),
+				new FilterChainCheck(filterChain, methods, StartupWarnings.current())::check);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -47,6 +47,8 @@ import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.tls.RpcCertificates;
+import io.rpcnet.transport.ClientAuth;
+import io.rpcnet.transport.ServerProperties;
 
 /**
  * Auto-configuration of the gate that authenticates callers by their tokens and
@@ -57,7 +59,7 @@ import io.rpcnet.tls.RpcCertificates;
 @AutoConfiguration
 @ConditionalOnClass(JwtDecoder.class)
 @ConditionalOnRpcServer
-@EnableConfigurationProperties(NodeProperties.class)
+@EnableConfigurationProperties({ NodeProperties.class, ServerProperties.class })
 @ImportRuntimeHints(TokenRuntimeHints.class)
 public final class CallGateAutoConfiguration {
 
@@ -123,8 +125,8 @@ public final class CallGateAutoConfiguration {
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean(name = "rpcCallGate")
-	TokenGate rpcCallGate(SecurityProperties properties, NodeProperties node, AccessRules rules,
-			ObjectProvider<TokenCallers> verifiers, ObjectProvider<LocalIssuer> localIssuer,
+	TokenGate rpcCallGate(SecurityProperties properties, NodeProperties node, ServerProperties server,
+			AccessRules rules, ObjectProvider<TokenCallers> verifiers, ObjectProvider<LocalIssuer> localIssuer,
 			ObjectProvider<RejectedCallListener> rejected) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
@@ -132,6 +134,10 @@ public final class CallGateAutoConfiguration {
 				rejected.orderedStream().toList());
 		if (!gate.acceptsAnyPermission(properties)) {
 			rules.requireReachable(rules.now(), certificates.granted());
+		}
+		if (verifier == null && node.attachTo().isEmpty()
+				&& (!server.ssl().enabled() || server.ssl().clientAuth() == ClientAuth.NONE)) {
+			rules.requireNoImpliedRule();
 		}
 		return gate;
 	}
@@ -150,8 +156,7 @@ public final class CallGateAutoConfiguration {
 				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
 			return (accepted != null) ? accepted.issuer() : null;
 		};
-		MethodSecurity methods = new MethodSecurity(MethodSecurity.REACTIVE.stream().anyMatch(beans::containsBean),
-				beans.containsBean(MethodSecurity.INTERCEPTOR));
+		MethodSecurity methods = MethodSecurity.of(beans::containsBean);
 		boolean filterChain = own.hasFilterChain();
 		return new AccessReport(properties, rules, issuer, CertificateReport.of(tls, certificates).used(), methods,
 				filterChain ? new HttpTokenChecks(beans) : null, filterChain && own.hasIntrospector());

@@ -117,9 +117,8 @@ public final class RpcServiceAutoConfiguration {
 			ConfigurableApplicationContext application) {
 		List<RpcServerInterceptor> chain = CallLocalReceiver.before(interceptors.orderedStream(), locals);
 		FailureMapper failures = new FailureMapper(mappers.orderedStream().toList(), application);
-		return new ServerRuntimeFactory(routes, application.getEnvironment(), rules, gates, membership,
-				application.getBeanFactory())
-			.create(handlers, node, chain, failures, tracers, rejections, forwarder);
+		return new ServerRuntimeFactory(routes, rules, gates, membership, application.getBeanFactory()).create(handlers,
+				node, chain, failures, tracers, rejections, forwarder);
 	}
 
 	@Bean

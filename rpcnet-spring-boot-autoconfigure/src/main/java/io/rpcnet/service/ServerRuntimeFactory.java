@@ -4,13 +4,9 @@ import java.util.List;
 
 import jakarta.persistence.EntityManagerFactory;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
-import org.springframework.core.env.Environment;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
 
 import io.rpcnet.cluster.ClusterMembership;
@@ -21,8 +17,6 @@ import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.context.SecurityContexts;
 import io.rpcnet.internal.lifecycle.Lazy;
-import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.CallGate;
@@ -35,24 +29,19 @@ import io.rpcnet.internal.server.HandlerScope;
 import io.rpcnet.internal.server.LabelSource;
 import io.rpcnet.internal.server.ServerRuntime;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * Assembles the {@link ServerRuntime}.
  *
  * @param routes the routes, whose creation has read the access rules
- * @param environment contains the security properties
  * @param rules the access rules, missing if the application has excluded them
  * @param gates identifies callers, missing without Spring Security
  * @param membership provides the label of a member
  * @param beans contains the beans of Spring Security and JPA, whose classes are optional
  */
-record ServerRuntimeFactory(RouteTable routes, Environment environment, ObjectProvider<AccessRules> rules,
-		ObjectProvider<CallGate> gates, ObjectProvider<ClusterMembership> membership,
-		ConfigurableListableBeanFactory beans) {
-
-	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
+record ServerRuntimeFactory(RouteTable routes, ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates,
+		ObjectProvider<ClusterMembership> membership, ConfigurableListableBeanFactory beans) {
 
 	private static final String IN_VIEW = "org.springframework.orm.jpa.support.OpenEntityManagerInView";
 
@@ -64,36 +53,16 @@ record ServerRuntimeFactory(RouteTable routes, Environment environment, ObjectPr
 				new Callers(), new DroppedOneWayCalls(Side.SERVER, this.routes.monitor()), scope(handlers));
 	}
 
-	/**
-	 * Return the gate, or null if callers are not identified. The application fails to
-	 * start without a gate only if it has access rules or security properties.
-	 */
+	/** Return the gate, or null if callers are not identified and no rule needs that. */
 	private @Nullable CallGate gate() {
 		AccessRules access = this.rules.getIfAvailable();
-		boolean set = access != null && access.areSet();
-		CallGate gate = (set || BoundProperties.areSet("rpcnet.security", this.environment)
-				|| BoundProperties.areSet("spring.security.oauth2.resourceserver.jwt", this.environment))
-						? this.gates.getIfAvailable() : optionalGate();
-		if (gate == null && set) {
+		CallGate gate = this.gates.getIfAvailable();
+		if (gate == null && access != null && access.areSet()) {
 			throw new FailureAnalyzedException("The application has access rules, but no way to authenticate callers.",
-					"Add the dependency org.springframework.security:spring-security-oauth2-jose.");
+					"Add the dependency org.springframework.security:spring-security-oauth2-jose. If any caller may "
+							+ "call every method, set 'rpcnet.security.default-rule' to 'permit' instead.");
 		}
 		return gate;
-	}
-
-	// An application may have several token decoders, each for some of its web pages, so
-	// that no gate can be chosen. It still starts if no rule needs the caller's identity
-	private @Nullable CallGate optionalGate() {
-		try {
-			return this.gates.getIfAvailable();
-		}
-		catch (BeansException ex) {
-			StartupWarning.UNVERIFIED_TOKENS.report(logger,
-					"The caller's identity is not available to handlers and method security, because no token "
-							+ "can be verified: {}",
-					Printable.text(ex.getMostSpecificCause().getMessage()));
-			return null;
-		}
 	}
 
 	private @Nullable CallerContexts securityContexts() {

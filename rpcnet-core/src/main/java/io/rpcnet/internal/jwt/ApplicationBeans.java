@@ -10,12 +10,14 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.ResolvableType;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.ReactiveJwtDecoder;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
+import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.settings.OwnBeans;
 
@@ -34,6 +36,9 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	/** The type of an introspector for reactive applications. */
 	public static final String REACTIVE_INTROSPECTOR = "org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector";
 
+	private static final List<String> VERIFIERS = List.of("org.springframework.security.oauth2.jwt.JwtDecoder",
+			"org.springframework.security.oauth2.jwt.ReactiveJwtDecoder", INTROSPECTOR, REACTIVE_INTROSPECTOR);
+
 	private static final String BOOT = "org.springframework.boot.";
 
 	private static final String OAUTH2 = "security.oauth2.";
@@ -48,8 +53,14 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 		if (names.isEmpty()) {
 			return null;
 		}
-		// Of several beans, Spring returns the primary one, or fails with advice
-		return (names.size() == 1) ? this.beans.getBean(names.get(0)) : this.beans.getBeanProvider(type).getObject();
+		Object unique = (names.size() == 1) ? this.beans.getBean(names.get(0))
+				: this.beans.getBeanProvider(type).getIfUnique();
+		if (unique == null) {
+			throw new FailureAnalyzedException(
+					"RPC calls need one %s, but the application has these beans: %s.".formatted(type, names),
+					"Mark the bean for RPC calls with @Primary, or each other one with @Bean(defaultCandidate = false).");
+		}
+		return unique;
 	}
 
 	/** Return whether the application declares a bean, in this context or an ancestor. */
@@ -71,6 +82,14 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	/** Return whether the application has a filter chain, which may be that of Boot. */
 	public boolean hasFilterChain() {
 		return OptionalBeans.exist(this.beans, HttpTokens.CHAIN, HttpTokens.REACTIVE_CHAIN);
+	}
+
+	/**
+	 * Return whether the application has an issuer of tokens, in its properties or as a
+	 * decoder or introspector. Creates no bean.
+	 */
+	public boolean hasIssuer(JwtProperties properties) {
+		return properties.issuer() != null || OptionalBeans.findName(this.beans, VERIFIERS) != null;
 	}
 
 	/** Return whether the application verifies opaque tokens. */

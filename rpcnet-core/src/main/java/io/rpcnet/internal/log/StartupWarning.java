@@ -38,8 +38,8 @@ public enum StartupWarning {
 	BUFFER_LEAK,
 
 	/**
-	 * An exported controller or service has no access rule, and RPC calls bypass the
-	 * application's security filter chain.
+	 * Error: an exported method has neither an access rule nor method security, and RPC
+	 * calls bypass the application's security filter chain.
 	 * <p>
 	 * Fix: Repeat the checks of the filter chain with {@code @RequiresPermission}, or set
 	 * {@code rpcnet.security.default-rule}.
@@ -257,10 +257,9 @@ public enum StartupWarning {
 	MERGED_CLIENTS,
 
 	/**
-	 * A method has no access rule, although the configuration suggests that it should
-	 * have one. For example, an overload of the method has a rule.
+	 * A method has an access rule in only one of the contracts that declare it.
 	 * <p>
-	 * Fix: Add {@code @RequiresPermission}, or set {@code rpcnet.security.default-rule}.
+	 * Fix: Add {@code @RequiresPermission} to the other contract.
 	 */
 	MISSING_ACCESS_RULE,
 

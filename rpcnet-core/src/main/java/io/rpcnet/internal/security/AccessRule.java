@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,8 +20,17 @@ import io.rpcnet.security.DefaultRule;
  * @param kind whether the method is open, closed, or needs an identified caller
  * @param all the permissions that the caller needs, each of them
  * @param any the permissions of which the caller needs one; empty for none
+ * @param implied whether the application has no access rules, and only its other security
+ * configuration closes the method to anonymous callers
  */
-public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
+public record AccessRule(DefaultRule kind, List<String> all, List<String> any, boolean implied) {
+
+	static final AccessRule OPEN = of(DefaultRule.PERMIT);
+
+	static final AccessRule IMPLIED = new AccessRule(DefaultRule.AUTHENTICATED, List.of(), List.of(), true);
+
+	private static final String OPENING = " To admit anonymous callers to methods without a rule, "
+			+ "set 'rpcnet.security.default-rule' to 'permit' on the node that serves them.";
 
 	public AccessRule {
 		all = List.copyOf(all);
@@ -28,12 +38,16 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 	}
 
 	static AccessRule of(DefaultRule kind) {
-		return new AccessRule(kind, List.of(), List.of());
+		return new AccessRule(kind, List.of(), List.of(), false);
 	}
 
 	static AccessRule of(RequiresPermission annotation) {
 		return new AccessRule(DefaultRule.AUTHENTICATED, Arrays.asList(annotation.value()),
-				Arrays.asList(annotation.anyOf()));
+				Arrays.asList(annotation.anyOf()), false);
+	}
+
+	static AccessRule ofPermissions(List<String> permissions) {
+		return new AccessRule(DefaultRule.AUTHENTICATED, permissions, List.of(), false);
 	}
 
 	/**
@@ -42,7 +56,23 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 	 * @return the rule
 	 */
 	public static AccessRule ofPermission(String permission) {
-		return new AccessRule(DefaultRule.AUTHENTICATED, List.of(permission), List.of());
+		return ofPermissions(List.of(permission));
+	}
+
+	/**
+	 * Return a rule that requires further permissions, besides all that this one does.
+	 */
+	AccessRule and(List<String> permissions) {
+		return (this.kind == DefaultRule.DENY) ? this : new AccessRule(DefaultRule.AUTHENTICATED,
+				Stream.concat(this.all.stream(), permissions.stream()).distinct().toList(), this.any, false);
+	}
+
+	/**
+	 * Return the rule of calls over HTTP. These are anonymous only if
+	 * {@code rpcnet.http.anonymous} lists their contract, which an implied rule respects.
+	 */
+	public AccessRule overHttp() {
+		return this.implied ? OPEN : this;
 	}
 
 	/**
@@ -91,8 +121,8 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any) {
 		}
 		if (caller.principal() == null) {
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
-					"'%s' requires authentication: send a bearer token with the request or, over RSocket, in SETUP."
-						.formatted(route));
+					"'%s' requires authentication: send a bearer token with the request or, over RSocket, in SETUP.%s"
+						.formatted(route, this.implied ? OPENING : ""));
 		}
 		return isMetBy(caller) ? null : new RpcException(RpcStatus.PERMISSION_DENIED,
 				"'%s' requires %s, which %s does not have.".formatted(route, missing(caller), nameOf(caller)));

@@ -5,12 +5,16 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -20,6 +24,7 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.security.DefaultRule;
+import io.rpcnet.security.SecurityProperties;
 
 /**
  * Decides who may call the methods of this node. Of several properties and annotations,
@@ -35,21 +40,30 @@ public final class AccessRules {
 
 	private final Predicate<String> behindFilterChain;
 
+	private final boolean secured;
+
+	private final BiConsumer<Decisions, SecurityProperties> check;
+
 	private Supplier<List<ExportedContract>> exported = List::of;
 
 	private Runnable listener = () -> {
 	};
 
-	private volatile Decisions decisions = new Decisions(List.of(), Map.of(), AccessRule.of(DefaultRule.PERMIT));
+	private volatile Decisions decisions = new Decisions(List.of(), Map.of(), AccessRule.OPEN);
 
 	/**
 	 * Create the rules, which permit all calls until they are read.
 	 * @param behindFilterChain selects the contracts whose HTTP callers may get
 	 * authorities from a filter chain
+	 * @param secured whether the application verifies tokens or has method security
+	 * @param check reports rules that are not sufficient
 	 */
-	public AccessRules(RuleSettings settings, Predicate<String> behindFilterChain) {
+	public AccessRules(RuleSettings settings, Predicate<String> behindFilterChain, boolean secured,
+			BiConsumer<Decisions, SecurityProperties> check) {
 		this.settings = settings;
 		this.behindFilterChain = behindFilterChain;
+		this.secured = secured;
+		this.check = check;
 	}
 
 	/**
@@ -78,10 +92,20 @@ public final class AccessRules {
 		settings.keys().check(methods);
 		Map<Contract, Map<ContractMethod, AccessRule>> explicit = new LinkedHashMap<>();
 		services.forEach((service) -> explicit.put(service.contract(), rules(settings, service)));
-		boolean any = explicit.values().stream().anyMatch((rules) -> !rules.isEmpty());
-		DefaultRule chosen = settings.properties().defaultRule();
-		return new Decisions(services, explicit,
-				AccessRule.of((chosen != null) ? chosen : any ? DefaultRule.AUTHENTICATED : DefaultRule.PERMIT));
+		Decisions decided = new Decisions(services, explicit,
+				defaultRule(settings.properties(), explicit.values().stream().anyMatch((rules) -> !rules.isEmpty())));
+		this.check.accept(decided, settings.properties());
+		return decided;
+	}
+
+	private AccessRule defaultRule(SecurityProperties properties, boolean hasRules) {
+		if (properties.defaultRule() != null) {
+			return AccessRule.of(properties.defaultRule());
+		}
+		if (hasRules) {
+			return AccessRule.of(DefaultRule.AUTHENTICATED);
+		}
+		return (this.secured || !properties.identities().isEmpty()) ? AccessRule.IMPLIED : AccessRule.OPEN;
 	}
 
 	public void use(Decisions decisions) {
@@ -114,6 +138,25 @@ public final class AccessRules {
 		}
 	}
 
+	/**
+	 * Require that no implied rule makes a method unusable, on a node whose RPC callers
+	 * are all anonymous.
+	 */
+	public void requireNoImpliedRule() {
+		Decisions now = this.decisions;
+		if (now.otherwise().implied() && !now.applicationServices()
+			.allMatch((service) -> this.behindFilterChain.test(service.contract().name()))) {
+			throw new FailureAnalyzedException(
+					"Methods without an access rule require authentication, because the application has an issuer, method security or '%s'. But this node can verify neither tokens nor client certificates."
+						.formatted(SecurityKeys.IDENTITIES),
+					"""
+							Do one of:
+							- set '%s.issuer-uri', or enable mutual TLS;
+							- set '%s.default-rule' to 'permit', so that any caller may call these methods."""
+						.formatted(JwtProperties.PREFIX, SecurityKeys.PREFIX));
+		}
+	}
+
 	public Decisions now() {
 		return this.decisions;
 	}
@@ -133,29 +176,35 @@ public final class AccessRules {
 			.stream()
 			.filter((method) -> !rules.containsKey(method))
 			.toList();
-		others.forEach((method) -> checkOverload(settings, contract, method));
-		if (!others.isEmpty()) {
-			AccessRule set = settings.of(contract);
-			AccessRule common = (set != null) ? set : annotated.ofTypes();
-			if (common != null) {
-				others.forEach((method) -> rules.put(method, common));
+		if (others.isEmpty()) {
+			return rules;
+		}
+		AccessRule set = settings.of(contract);
+		AccessRule common = (set != null) ? set : annotated.ofTypes();
+		DefaultRule chosen = Objects.requireNonNullElse(settings.properties().defaultRule(), DefaultRule.AUTHENTICATED);
+		for (ContractMethod method : others) {
+			AccessRule ofName = ofJavaName(settings, contract, method);
+			if (ofName != null) {
+				rules.put(method, ((common != null) ? common : AccessRule.of(chosen)).and(ofName.all()));
 			}
-			else {
-				others.stream().filter(annotated::isClosedElsewhere).forEach((method) -> warnOfOpen(method, service));
+			else if (common != null) {
+				rules.put(method, common);
+			}
+			else if (annotated.isClosedElsewhere(method)) {
+				warnOfOpen(method, service);
 			}
 		}
 		return rules;
 	}
 
-	// A property with the Java name looks as if it covered all overloads
-	private static void checkOverload(RuleSettings settings, Contract contract, ContractMethod method) {
-		for (ContractMethod other : contract.methods()) {
-			if (other.name().equals(method.javaMethod().getName()) && settings.of(contract, other) != null) {
-				StartupWarning.MISSING_ACCESS_RULE.reportFor(method.route(), logger,
-						"The permissions that are set for '{}' do not apply to its overload '{}'. Set '{}[{}].methods.{}.permissions'",
-						other.route(), method.name(), CONTRACTS, contract.name(), method.name());
-			}
-		}
+	/** Return the rule in the properties of the overload that has kept the Java name. */
+	private static @Nullable AccessRule ofJavaName(RuleSettings settings, Contract contract, ContractMethod method) {
+		return contract.methods()
+			.stream()
+			.filter((other) -> other.name().equals(method.javaMethod().getName()))
+			.findFirst()
+			.map((other) -> settings.of(contract, other))
+			.orElse(null);
 	}
 
 	private static void warnOfOpen(ContractMethod method, ExportedContract service) {
@@ -188,20 +237,28 @@ public final class AccessRules {
 			return this.explicit.getOrDefault(contract, Map.of()).getOrDefault(method, this.otherwise);
 		}
 
+		/** Return the exported contracts, without the built-in ones. */
+		public Stream<ExportedContract> applicationServices() {
+			return this.services.stream().filter((service) -> !service.contract().isBuiltIn());
+		}
+
+		/** Return the methods of a contract to which the default rule applies. */
+		public Stream<ContractMethod> withoutRule(Contract contract) {
+			Map<ContractMethod, AccessRule> rules = this.explicit.getOrDefault(contract, Map.of());
+			return contract.methods().stream().filter((method) -> !rules.containsKey(method));
+		}
+
 		/**
-		 * Return the methods that only the default rule closes to anonymous callers.
+		 * Return the methods that only the default rule closes to anonymous HTTP callers.
 		 * @param contracts selects contracts by name
 		 * @return the routes of the methods, sorted
 		 */
 		public List<String> closedByDefault(Predicate<String> contracts) {
-			return this.otherwise.isOpen() ? List.of()
-					: this.explicit.entrySet()
+			return this.otherwise.overHttp().isOpen() ? List.of()
+					: this.explicit.keySet()
 						.stream()
-						.filter((rules) -> contracts.test(rules.getKey().name()))
-						.flatMap((rules) -> rules.getKey()
-							.methods()
-							.stream()
-							.filter((method) -> !rules.getValue().containsKey(method)))
+						.filter((contract) -> contracts.test(contract.name()))
+						.flatMap(this::withoutRule)
 						.map(ContractMethod::route)
 						.sorted()
 						.distinct()

@@ -13,7 +13,6 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.settings.WrittenProperties;
-import io.rpcnet.security.DefaultRule;
 import io.rpcnet.security.SecurityProperties;
 
 /**
@@ -69,7 +68,7 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 	}
 
 	private static @Nullable AccessRule rule(@Nullable List<String> permissions) {
-		return (permissions != null) ? new AccessRule(DefaultRule.AUTHENTICATED, permissions, List.of()) : null;
+		return (permissions != null) ? AccessRule.ofPermissions(permissions) : null;
 	}
 
 }

@@ -174,7 +174,7 @@ final class CallAdmission {
 	 * @throws RpcException if the caller has no permission
 	 */
 	@Nullable Caller admit(ServiceMethod method, CallMetadata request) {
-		AccessRule rule = method.rule();
+		AccessRule rule = rule(method);
 		return (this.gate != null && rule != null) ? this.gate.admit(request, rule)
 				: Objects.requireNonNullElse(this.origin.caller(), Caller.NOBODY);
 	}
@@ -184,11 +184,16 @@ final class CallAdmission {
 	 * @return the caller, on the event loop, or an {@link RpcException}
 	 */
 	Mono<Caller> verify(ServiceMethod method, CallMetadata request) {
-		AccessRule rule = method.rule();
+		AccessRule rule = rule(method);
 		if (this.gate == null || rule == null) {
 			throw new IllegalStateException("The call needs no verification");
 		}
 		return this.gate.verify(request, rule);
+	}
+
+	private @Nullable AccessRule rule(ServiceMethod method) {
+		AccessRule rule = method.rule();
+		return (rule != null && this.origin != CallOrigin.RSOCKET) ? rule.overHttp() : rule;
 	}
 
 	/**

@@ -10,7 +10,6 @@ import org.junit.jupiter.params.provider.NullAndEmptySource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import io.rpcnet.internal.wire.BearerToken;
-import io.rpcnet.security.DefaultRule;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,7 +20,7 @@ class AccessRuleTests {
 
 	private static final String TOKEN = "abc.def.ghi";
 
-	private final AccessRule rule = new AccessRule(DefaultRule.AUTHENTICATED, List.of("stock:read"), List.of());
+	private final AccessRule rule = AccessRule.ofPermission("stock:read");
 
 	@Test
 	void rejectionNamesTheCaller() {

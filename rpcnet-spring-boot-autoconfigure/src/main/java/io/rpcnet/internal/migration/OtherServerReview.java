@@ -48,11 +48,7 @@ public record OtherServerReview(String protocol, String serviceType, Set<String>
 	@Override
 	public void afterSingletonsInstantiated() {
 		AccessRules.Decisions decided = this.rules.now();
-		List<Contract> contracts = decided.services()
-			.stream()
-			.map(ExportedContract::contract)
-			.filter((contract) -> !contract.isBuiltIn())
-			.toList();
+		List<Contract> contracts = decided.applicationServices().map(ExportedContract::contract).toList();
 		if (contracts.isEmpty()) {
 			return;
 		}

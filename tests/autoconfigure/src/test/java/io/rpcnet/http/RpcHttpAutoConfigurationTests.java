@@ -112,6 +112,15 @@ class RpcHttpAutoConfigurationTests {
 	}
 
 	@Test
+	void issuerClosesNoAnonymousContract(CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts=*",
+				"--rpcnet.http.anonymous=*",
+				"--spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://127.0.0.1:1/keys");
+		assertThat(post(node, "/rpc/shop.Stock/v1/count").body()).isEqualTo("3");
+		assertThat(output).contains("every authenticated caller may call").doesNotContain("Anonymous HTTP callers");
+	}
+
+	@Test
 	@Tag("slow")
 	void whenDefaultRuleClosesAnAnonymousContractThenWarns(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts=*",

@@ -1,6 +1,7 @@
 package io.rpcnet.security;
 
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,17 +12,24 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
 
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,11 +43,13 @@ class AccessRulesAutoConfigurationTests {
 
 	private static final String DESK = "rpcnet.security.contracts[shop.Desk].";
 
-	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
+	private final ApplicationContextRunner open = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(RpcServiceAutoConfiguration.class, AccessRulesAutoConfiguration.class,
 				CallGateAutoConfiguration.class))
-		.withUserConfiguration(DeskService.class)
-		.withPropertyValues("rpcnet.server.ssl.enabled=false", "rpcnet.security.identities.till=pay");
+		.withUserConfiguration(DeskService.class);
+
+	private final ApplicationContextRunner contextRunner = this.open
+		.withPropertyValues("rpcnet.security.identities.till=pay");
 
 	private ApplicationContextRunner withVariable(String name, String value) {
 		return this.contextRunner.withInitializer((context) -> context.getEnvironment()
@@ -124,6 +134,46 @@ class AccessRulesAutoConfigurationTests {
 	}
 
 	@Test
+	void anySecurityConfigurationClosesMethodsToAnonymousCallers() {
+		this.open.run((context) -> assertThat(defaultRule(context)).isEqualTo(DefaultRule.PERMIT));
+		Stream
+			.of(this.contextRunner, this.open.withUserConfiguration(Checked.class),
+					this.open.withUserConfiguration(OnlySecured.class),
+					this.open.withBean(JwtDecoder.class, () -> (token) -> null),
+					this.open.withBean(OpaqueTokenIntrospector.class, () -> (token) -> null))
+			.forEach((secured) -> secured
+				.run((context) -> assertThat(defaultRule(context)).isEqualTo(DefaultRule.AUTHENTICATED)));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "enabled=false", "client-auth=none" })
+	void whenNobodyCanBeAuthenticatedThenTheStartAsksForTheDefaultRule(String ssl) {
+		ApplicationContextRunner anonymous = this.open.withUserConfiguration(Checked.class)
+			.withPropertyValues("rpcnet.server.ssl." + ssl);
+		anonymous.run((context) -> assertThat(action(context)).contains("'rpcnet.security.default-rule'"));
+		anonymous.withPropertyValues("rpcnet.security.default-rule=permit")
+			.run((context) -> assertThat(defaultRule(context)).isEqualTo(DefaultRule.PERMIT));
+	}
+
+	@Test
+	void ofSeveralDecodersOneMustBePrimary() {
+		ApplicationContextRunner one = this.open.withBean("staff", JwtDecoder.class, () -> (token) -> null);
+		one.withBean("guests", JwtDecoder.class, () -> (token) -> null)
+			.run((context) -> assertThat(action(context)).contains("@Primary"));
+		one.withBean("guests", JwtDecoder.class, () -> (token) -> null, (bean) -> bean.setPrimary(true))
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	private static DefaultRule defaultRule(ApplicationContext context) {
+		return context.getBean(AccessRules.class).now().otherwise().kind();
+	}
+
+	private static String action(AssertableApplicationContext context) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(context.getStartupFailure());
+		return ((FailureAnalyzedException) cause).analysis().getAction();
+	}
+
+	@Test
 	void catalogCanHaveARule() {
 		this.contextRunner.withPropertyValues("rpcnet.security.contracts[rpcnet.Catalog].permissions=pay")
 			.run((context) -> assertThat(context).hasNotFailed());
@@ -134,6 +184,16 @@ class AccessRulesAutoConfigurationTests {
 		this.contextRunner.withUserConfiguration(TwoContracts.class)
 			.run((context) -> assertThat(output.toString().lines())
 				.anyMatch((line) -> line.contains("'shop.Open.list'") && line.contains(TwoContracts.class.getName())));
+	}
+
+	@EnableMethodSecurity
+	static class Checked {
+
+	}
+
+	@EnableMethodSecurity(prePostEnabled = false, securedEnabled = true)
+	static class OnlySecured {
+
 	}
 
 	@RpcContract(name = "shop.Desk")

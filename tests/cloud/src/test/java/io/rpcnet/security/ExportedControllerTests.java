@@ -1,66 +1,67 @@
 package io.rpcnet.security;
 
+import jakarta.annotation.security.PermitAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.security.access.annotation.Secured;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.web.bind.annotation.RestController;
 
+import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
- * Tests for the warnings about web security that does not apply to RPC calls.
+ * Tests for the check that an application with a security filter chain protects each
+ * exported method.
  */
-@Tag("slow")
 class ExportedControllerTests {
 
 	@Test
-	void controllerBehindAFilterChainNeedsARule() {
-		assertThatRuntimeException().isThrownBy(() -> start(Shop.class))
-			.withMessageContainingAll("[Orders]", "[bypassed-filter-chain]");
-	}
-
-	@Test
-	void serviceBehindAFilterChainNeedsARule() {
-		assertThatRuntimeException().isThrownBy(() -> start(OrderService.class))
-			.withMessageContainingAll("@PreAuthorize of a controller", "[bypassed-filter-chain:Orders]");
-	}
-
-	@Test
-	void preAuthorizeOnEachMethodReplacesARule() {
-		assertThatNoException().isThrownBy(() -> start(SecuredShop.class));
+	void ruleOnOneMethodDoesNotCoverTheOthers() {
+		assertThatRuntimeException().isThrownBy(() -> start(HalfRuledShop.class))
+			.havingRootCause()
+			.withMessageContainingAll("[closed] of 'Refunds'", "[bypassed-filter-chain:Refunds]",
+					"default-rule: authenticated");
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { AnnotatedShop.class, PartlySecuredShop.class })
-	void whenMethodSecurityIsOffOrMissesAMethodThenWarns(Class<?> application) {
+	@Tag("slow")
+	@ValueSource(classes = { Shop.class, OrderService.class, AnnotatedShop.class, PartlySecuredShop.class,
+			UnenforcedRolesShop.class })
+	void methodWithoutARuleOrEnforcedMethodSecurityPreventsStartup(Class<?> application) {
 		assertThatRuntimeException().isThrownBy(() -> start(application))
-			.withMessageContaining("[bypassed-filter-chain]");
+			.havingRootCause()
+			.withMessageContaining("[bypassed-filter-chain:");
 	}
 
-	@Test
-	void opaqueTokensAreReported() {
-		String opaque = "--spring.security.oauth2.resourceserver.opaquetoken.";
-		assertThatRuntimeException()
-			.isThrownBy(() -> start(Shop.class, "--rpcnet.security.default-rule=permit",
-					opaque + "introspection-uri=http://127.0.0.1:1", opaque + "client-id=shop",
-					opaque + "client-secret=test"))
-			.withMessageContainingAll("[unverified-tokens]", "'rpcnet.security.introspection.tokens'")
-			.withMessageNotContaining("[bypassed-filter-chain]");
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(classes = { SecuredShop.class, RolesShop.class })
+	void methodSecurityOnEachMethodReplacesARule(Class<?> application) {
+		assertThatNoException().isThrownBy(() -> start(application));
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(strings = { "--rpcnet.security.default-rule=authenticated",
+			"--rpcnet.security.contracts[Orders].permissions=clerk", "--rpcnet.warnings.ignore=bypassed-filter-chain" })
+	void applicationThatHasDecidedStarts(String decision) {
+		assertThatNoException().isThrownBy(() -> start(Shop.class, decision));
 	}
 
 	private static void start(Class<?> application, String... arguments) {
 		new SpringApplicationBuilder(application)
 			.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.server.address=127.0.0.1",
 					"rpcnet.server.port=0", "rpcnet.server.ssl.enabled=false", "rpcnet.cluster.enabled=false",
-					"rpcnet.warnings.fail=true", "rpcnet.warnings.ignore=plaintext")
+					"spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://127.0.0.1:1/keys")
 			.run(arguments)
 			.close();
 	}
@@ -137,6 +138,49 @@ class ExportedControllerTests {
 		public int closed() {
 			return 1;
 		}
+
+	}
+
+	@RpcService
+	@RestController
+	@EnableAutoConfiguration
+	static class HalfRuledShop implements Refunds {
+
+		@Override
+		@RequiresPermission("clerk")
+		public int open() {
+			return 1;
+		}
+
+		@Override
+		public int closed() {
+			return 1;
+		}
+
+	}
+
+	@RpcService
+	@EnableMethodSecurity
+	@EnableAutoConfiguration
+	static class UnenforcedRolesShop implements Refunds {
+
+		@Override
+		@Secured("ROLE_CLERK")
+		public int open() {
+			return 1;
+		}
+
+		@Override
+		@PermitAll
+		public int closed() {
+			return 1;
+		}
+
+	}
+
+	@RpcService
+	@EnableMethodSecurity(securedEnabled = true, jsr250Enabled = true)
+	static class RolesShop extends UnenforcedRolesShop {
 
 	}
 

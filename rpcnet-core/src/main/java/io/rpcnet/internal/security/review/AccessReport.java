@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security.review;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -9,10 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.SmartInitializingSingleton;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.stereotype.Controller;
 
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.log.StartupWarning;
@@ -41,16 +37,13 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 	@Override
 	public void afterSingletonsInstantiated() {
 		AccessRules.Decisions decided = this.rules.now();
-		List<ExportedContract> services = decided.services()
-			.stream()
-			.filter((service) -> !service.contract().isBuiltIn())
-			.toList();
+		List<ExportedContract> services = decided.applicationServices().toList();
 		int methods = services.stream().mapToInt((service) -> service.contract().methods().size()).sum();
 		// Asking for the issuer creates the beans that verify tokens
 		if (methods == 0 && this.httpTokenChecks == null) {
 			return;
 		}
-		String accepted = acceptedIssuer();
+		String accepted = this.issuer.get();
 		// Development mode accepts tokens without being asked to, so they show no
 		// intention
 		String configured = TokenDecoders.DEVELOPMENT.equals(accepted) ? null : accepted;
@@ -62,7 +55,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		int closed = services.stream().mapToInt((service) -> decided.count(service.contract())).sum();
 		long authorized = services.stream().mapToLong(this.methodSecurity::countAuthorized).sum();
 		String unless = (authorized > 0)
-				? ", unless @PreAuthorize rejects the call (%d of %d methods have it)".formatted(authorized, methods)
+				? ", unless method security rejects the call (%d of %d methods have it)".formatted(authorized, methods)
 				: "";
 		logger.info(
 				"{} of {} methods have an access rule, and {} may call a "
@@ -76,11 +69,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 			StartupWarning.RULES_NOT_ENFORCED.report(logger,
 					"Access rules are not enforced, because 'rpcnet.security.enforce' is false");
 		}
-		if (closed == 0 && this.settings.defaultRule() == null
-				&& MethodSecurity.checked(services).findAny().isEmpty()) {
-			warnOfNoRule(configured);
-		}
-		warnOfWebSecurity(services, decided, configured);
+		warnOfOpaqueTokens(configured);
 		warnOfSharedNames();
 		List<String> uncallable = this.methodSecurity.findUncallable(services);
 		if (!uncallable.isEmpty()) {
@@ -105,61 +94,13 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 	}
 
-	private @Nullable String acceptedIssuer() {
-		try {
-			return this.issuer.get();
-		}
-		catch (BeansException ex) {
-			// The bean that verifies tokens has already reported the problem
-			return null;
-		}
-	}
-
 	private String identification(@Nullable String tokens) {
 		int names = this.settings.identities().size();
 		return ((tokens != null) ? "tokens from %s and certificates".formatted(tokens) : "certificates")
 				+ ((names > 0) ? " (%d in '%s')".formatted(names, SecurityKeys.IDENTITIES) : "");
 	}
 
-	private void warnOfNoRule(@Nullable String tokens) {
-		String reason = privilegedNames().findAny().isPresent() ? "'rpcnet.security.identities' is set"
-				: (tokens != null) ? "tokens from " + tokens + " are verified" : null;
-		if (reason != null) {
-			StartupWarning.MISSING_ACCESS_RULE.report(logger,
-					"Any caller that can connect may call every method, although {}: no method has an access "
-							+ "rule. Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
-					reason);
-		}
-	}
-
-	private void warnOfWebSecurity(List<ExportedContract> services, AccessRules.Decisions decided,
-			@Nullable String tokens) {
-		if (this.httpTokenChecks == null) {
-			return;
-		}
-		List<String> controllers = new ArrayList<>();
-		for (ExportedContract service : services) {
-			if (this.settings.defaultRule() != null || decided.count(service.contract()) > 0
-					|| this.methodSecurity.authorizesAll(service)) {
-				continue;
-			}
-			String name = service.contract().name();
-			if (AnnotatedElementUtils.hasAnnotation(service.service(), Controller.class)) {
-				controllers.add(name);
-			}
-			else {
-				StartupWarning.BYPASSED_FILTER_CHAIN.reportFor(name, logger,
-						"RPC calls to '{}' have no access rule, and bypass the security filter chain and any @PreAuthorize of a controller that calls the service. "
-								+ "Repeat each role or authority on the service with @RequiresPermission or @PreAuthorize, or set 'rpcnet.security.default-rule'",
-						name);
-			}
-		}
-		if (!controllers.isEmpty()) {
-			StartupWarning.BYPASSED_FILTER_CHAIN.report(logger,
-					"RPC calls to the controllers of {} bypass the security filter chain, and have no access rule. Without a token, their user is the name in the caller's certificate, also for auditing. "
-							+ "Add @RequiresPermission, or set 'rpcnet.security.default-rule'",
-					controllers);
-		}
+	private void warnOfOpaqueTokens(@Nullable String tokens) {
 		if (tokens == null && this.opaqueTokens) {
 			StartupWarning.UNVERIFIED_TOKENS.report(logger,
 					"The application accepts opaque tokens over HTTP, but RPC calls do not introspect them, so a relayed token identifies no user. Set '{}.tokens' to 'all'",

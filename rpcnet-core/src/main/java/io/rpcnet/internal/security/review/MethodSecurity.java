@@ -3,6 +3,8 @@ package io.rpcnet.internal.security.review;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import org.springframework.core.annotation.MergedAnnotations;
@@ -14,24 +16,48 @@ import io.rpcnet.internal.security.ExportedContract;
  * Checks how Spring Security's method security treats services. Refers to its types by
  * name, because an application may not have it on the classpath.
  *
- * @param reactive whether the application has one of the {@link #REACTIVE} beans
- * @param enforced whether it has the {@link #INTERCEPTOR} bean
+ * @param reactive whether the application has {@code @EnableReactiveMethodSecurity}
+ * @param enabled whether it has method security of any kind
+ * @param enforced the annotations that are known to authorize its calls
  */
-public record MethodSecurity(boolean reactive, boolean enforced) {
+public record MethodSecurity(boolean reactive, boolean enabled, List<String> enforced) {
 
 	private static final String PACKAGE = "org.springframework.security.access.prepost.";
 
 	private static final String PRE_AUTHORIZE = PACKAGE + "PreAuthorize";
 
-	private static final List<String> ANNOTATIONS = List.of(PRE_AUTHORIZE, PACKAGE + "PostAuthorize",
-			PACKAGE + "PreFilter", PACKAGE + "PostFilter");
+	private static final String POST_AUTHORIZE = PACKAGE + "PostAuthorize";
+
+	private static final List<String> EXPRESSIONS = List.of(PRE_AUTHORIZE, POST_AUTHORIZE, PACKAGE + "PreFilter",
+			PACKAGE + "PostFilter");
+
+	/** The annotations that authorize calls, by the bean that enforces them. */
+	private static final Map<String, List<String>> INTERCEPTORS = Map.of("preAuthorizeAuthorizationMethodInterceptor",
+			List.of(PRE_AUTHORIZE, POST_AUTHORIZE), "securedAuthorizationMethodInterceptor",
+			List.of("org.springframework.security.access.annotation.Secured"), "jsr250AuthorizationMethodInterceptor",
+			List.of("jakarta.annotation.security.RolesAllowed", "jakarta.annotation.security.PermitAll",
+					"jakarta.annotation.security.DenyAll"));
 
 	/** The beans of {@code @EnableReactiveMethodSecurity}. */
-	public static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
+	private static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
 			"org.springframework.security.config.annotation.method.configuration.ReactiveMethodSecurityConfiguration");
 
-	/** The bean without which {@code @PreAuthorize} has no effect. */
-	public static final String INTERCEPTOR = "preAuthorizeAuthorizationMethodInterceptor";
+	/** The bean of {@code @EnableGlobalMethodSecurity}, whose annotations are unknown. */
+	private static final String GLOBAL = "methodSecurityInterceptor";
+
+	/**
+	 * Inspect an application.
+	 * @param hasBean tests whether it has a bean with a name
+	 */
+	public static MethodSecurity of(Predicate<String> hasBean) {
+		List<String> enforced = INTERCEPTORS.entrySet()
+			.stream()
+			.filter((interceptor) -> hasBean.test(interceptor.getKey()))
+			.flatMap((interceptor) -> interceptor.getValue().stream())
+			.toList();
+		boolean reactive = REACTIVE.stream().anyMatch(hasBean);
+		return new MethodSecurity(reactive, reactive || !enforced.isEmpty() || hasBean.test(GLOBAL), enforced);
+	}
 
 	/**
 	 * Return the routes of methods that always fail under
@@ -47,35 +73,33 @@ public record MethodSecurity(boolean reactive, boolean enforced) {
 	}
 
 	/** Return the methods to which a security expression applies. */
-	static Stream<ContractMethod> checked(List<ExportedContract> exported) {
+	private static Stream<ContractMethod> checked(List<ExportedContract> exported) {
 		return exported.stream()
 			.flatMap(
 					(each) -> each.contract().methods().stream().filter((method) -> isChecked(method, each.service())));
 	}
 
-	/** Return whether {@code @PreAuthorize} is enforced for all methods of a contract. */
-	boolean authorizesAll(ExportedContract exported) {
-		return this.enforced && countAuthorized(exported) == exported.contract().methods().size();
-	}
-
-	/** Count the methods of a contract for which {@code @PreAuthorize} is enforced. */
+	/** Count the methods of a contract whose calls method security authorizes. */
 	long countAuthorized(ExportedContract exported) {
-		Stream<Method> handlers = exported.contract()
+		return exported.contract()
 			.methods()
 			.stream()
-			.map((method) -> method.handler(exported.service()));
-		return this.enforced ? handlers.filter(MethodSecurity::hasPreAuthorize).count() : 0;
+			.filter((method) -> authorizes(method, exported.service()))
+			.count();
 	}
 
-	private static boolean hasPreAuthorize(Method handler) {
-		return annotations(handler).isPresent(PRE_AUTHORIZE)
-				|| annotations(handler.getDeclaringClass()).isPresent(PRE_AUTHORIZE);
+	// As in Spring Security, an annotation on a class does not cover inherited methods
+	boolean authorizes(ContractMethod method, Class<?> service) {
+		Method handler = method.handler(service);
+		return this.enforced.stream()
+			.anyMatch((type) -> annotations(handler).isPresent(type)
+					|| annotations(handler.getDeclaringClass()).isPresent(type));
 	}
 
 	private static boolean isChecked(ContractMethod method, Class<?> service) {
 		return Stream.of(method.handler(service), method.handler(service).getDeclaringClass(), service)
 			.map(MethodSecurity::annotations)
-			.anyMatch((found) -> ANNOTATIONS.stream().anyMatch(found::isPresent));
+			.anyMatch((found) -> EXPRESSIONS.stream().anyMatch(found::isPresent));
 	}
 
 	private static MergedAnnotations annotations(AnnotatedElement element) {

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.security;
 
 import java.util.List;
-import java.util.stream.Collectors;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -30,15 +29,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class AccessReportTests {
 
-	/** The advice of the warning that no method has a rule. */
-	private static final String NO_RULE = "'rpcnet.security.default-rule'";
-
 	private static final String ISSUER = "spring.security.oauth2.resourceserver.jwt.issuer-uri=https://id.example.com";
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(RpcServiceAutoConfiguration.class, AccessRulesAutoConfiguration.class,
-				CallGateAutoConfiguration.class))
-		.withPropertyValues("rpcnet.server.ssl.enabled=false");
+				CallGateAutoConfiguration.class));
 
 	@Test
 	void saysHowManyMethodsHaveARuleAndHowCallersAreKnown(CapturedOutput output) {
@@ -54,34 +49,15 @@ class AccessReportTests {
 		this.contextRunner.withUserConfiguration(Blocking.class)
 			.run((context) -> assertThat(output).contains("may call a method without one. "));
 		this.contextRunner.withUserConfiguration(Blocking.class, Checked.class)
-			.run((context) -> assertThat(output).contains("unless @PreAuthorize rejects the call (2 of 2 methods"));
+			.run((context) -> assertThat(output).contains("unless method security rejects the call (2 of 2 methods"));
 	}
 
 	@Test
-	void warnsOfAnIssuerOrIdentitiesWithoutAnyRule(CapturedOutput output) {
-		this.contextRunner.withUserConfiguration(Open.class)
-			.withPropertyValues(ISSUER)
-			.run((context) -> assertThat(warnings(output)).contains("https://id.example.com", NO_RULE));
-		this.contextRunner.withUserConfiguration(Open.class)
-			.withPropertyValues("rpcnet.security.identities.till=pay")
-			.run((context) -> assertThat(warnings(output)).contains("'rpcnet.security.identities'", NO_RULE));
-	}
-
-	@Test
-	void doesNotWhereSomebodyHasDecided(CapturedOutput output) {
-		this.contextRunner.withUserConfiguration(Open.class)
-			.withPropertyValues(ISSUER, "rpcnet.security.default-rule=permit")
-			.run((context) -> assertThat(output).doesNotContain(NO_RULE));
-		this.contextRunner.withUserConfiguration(Checked.class, Blocking.class)
-			.withPropertyValues(ISSUER)
-			.run((context) -> assertThat(output).doesNotContain(NO_RULE).doesNotContain("@EnableMethodSecurity"));
-	}
-
-	@Test
-	void whenOnlyDevelopmentModeHasTokensThenDoesNotWarn(CapturedOutput output) {
+	void issuerOfDevelopmentModeClosesNothing(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Open.class)
 			.withBean(LocalIssuer.class, () -> new LocalIssuer("local", () -> null, List.of()))
-			.run((context) -> assertThat(output).contains("tokens from development mode").doesNotContain("WARN"));
+			.run((context) -> assertThat(output).contains("any caller that can connect",
+					"tokens from development mode"));
 	}
 
 	@Test
@@ -95,10 +71,6 @@ class AccessReportTests {
 	void warnsOfMethodsThatReactiveMethodSecurityCannotCheck(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(ReactivelyChecked.class, Blocking.class)
 			.run((context) -> assertThat(output).contains("[Blocking.blocks]", "@EnableMethodSecurity"));
-	}
-
-	private static String warnings(CapturedOutput output) {
-		return output.toString().lines().filter((line) -> line.contains("WARN")).collect(Collectors.joining("\n"));
 	}
 
 	@RpcContract(name = "Ruled")

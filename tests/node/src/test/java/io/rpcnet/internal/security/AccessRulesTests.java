@@ -87,6 +87,16 @@ class AccessRulesTests {
 	}
 
 	@Test
+	void whenTheApplicationHasAnIssuerThenAnonymousCallersAreToldOfTheDefaultRule() {
+		ConfigurableApplicationContext server = start(OpenService.class);
+		assertThat(call(server, "Open.free", issuer.token())).isEqualTo("1");
+		assertThat(call(server, "Open.free", null)).isEqualTo("UNAUTHENTICATED");
+		try (RawCaller caller = RawCaller.connect(server, null)) {
+			assertThat(caller.refusal("rules.Open.free", null)).contains("'rpcnet.security.default-rule' to 'permit'");
+		}
+	}
+
+	@Test
 	@Tag("slow")
 	void nearestRuleCounts() {
 		ConfigurableApplicationContext server = start(RuledService.class);
