@@ -19,6 +19,9 @@ server:
   port: 9090
 management:
   endpoint:
+    # Operators may drain the node through this port, which serves no callers
+    rpcnet:
+      access: unrestricted
     health:
       probes:
         enabled: true

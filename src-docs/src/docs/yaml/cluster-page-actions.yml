@@ -1,7 +1,7 @@
 management:
   endpoint:
     rpcnet:
-      access: unrestricted # the default
+      access: unrestricted # the default on a separate management port
   endpoints:
     web:
       exposure:

@@ -8,8 +8,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.actuate.autoconfigure.web.server.ManagementPortType;
-import org.springframework.boot.actuate.endpoint.web.WebEndpointsSupplier;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -63,7 +61,6 @@ import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.observability.TracePropagation;
 import io.rpcnet.internal.operations.RegionCatalogs;
-import io.rpcnet.internal.page.WebControl;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.FilterChainCallers;
 import io.rpcnet.internal.server.HttpAcceptor;
@@ -242,32 +239,6 @@ public final class RpcHttpAutoConfiguration {
 				ObjectProvider<WebFluxConfigurer> configurers) {
 			return new ReactiveGatewayMapping(settings, contracts, gateway, heads,
 					(exchange) -> exchange.getApplicationContext() == application, controllers, routers, configurers);
-		}
-
-	}
-
-	/**
-	 * Warns if the callers of contracts can also reach the endpoint that drains the node.
-	 */
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass({ WebEndpointsSupplier.class, ManagementPortType.class })
-	@ConditionalOnWebApplication
-	@ConditionalOnRpcServer
-	static class ManagementPort {
-
-		@Bean
-		SmartInitializingSingleton rpcHttpManagementPortCheck(HttpSettings settings, Environment environment,
-				ObjectProvider<WebEndpointsSupplier> endpoints) {
-			return () -> {
-				if (ManagementPortType.get(environment) == ManagementPortType.SAME
-						&& new WebControl(endpoints).isWritable()) {
-					StartupWarning.OPEN_MANAGEMENT_PORT.report(logger,
-							"{} shares its port with the 'rpcnet' Actuator endpoint, which drains this node and "
-									+ "does not authenticate callers itself. Set 'management.server.port' to a port that callers "
-									+ "cannot reach",
-							settings.path());
-				}
-			};
 		}
 
 	}

@@ -32,7 +32,6 @@ import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.diagnosis.RecentCalls;
 import io.rpcnet.internal.forward.AttachedWorkers;
-import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.observability.CountedCalls;
@@ -45,10 +44,10 @@ import io.rpcnet.internal.operations.endpoint.CurrentRequest;
 import io.rpcnet.internal.operations.endpoint.RpcEndpoint;
 import io.rpcnet.internal.operations.endpoint.RpcReactiveWebEndpoint;
 import io.rpcnet.internal.operations.endpoint.RpcWebEndpoint;
+import io.rpcnet.internal.operations.endpoint.WebAccess;
 import io.rpcnet.internal.operations.lifecycle.ApplicationReadiness;
 import io.rpcnet.internal.operations.view.CertificateReport;
 import io.rpcnet.internal.operations.view.TrafficReport;
-import io.rpcnet.internal.page.OpenEndpointCheck;
 import io.rpcnet.internal.page.PageRuntimeHints;
 import io.rpcnet.internal.page.RpcUiEndpoint;
 import io.rpcnet.internal.page.RpcUiReactiveEndpoint;
@@ -124,8 +123,8 @@ public final class RpcEndpointAutoConfiguration {
 		@Bean
 		WebUiResponses rpcPageAnswers(NodeManagement node, ObjectProvider<WebEndpointsSupplier> endpoints,
 				Environment environment, ObjectProvider<ClientRuntime> client) {
-			return new WebUiResponses(node, new WebControl(endpoints), DevelopmentMode.isEnabled(environment),
-					() -> client.getObject().servers());
+			return new WebUiResponses(node, new WebControl(endpoints, WebAccess.of(environment)),
+					DevelopmentMode.isEnabled(environment), () -> client.getObject().servers());
 		}
 
 		@Bean
@@ -176,13 +175,15 @@ public final class RpcEndpointAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "rpcReactiveWebEndpoint")
-		RpcWebEndpoint rpcWebEndpoint(RpcEndpoint endpoint, ObjectProvider<CurrentRequest> request) {
+		RpcWebEndpoint rpcWebEndpoint(RpcEndpoint endpoint, ObjectProvider<CurrentRequest> request,
+				Environment environment) {
 			CurrentRequest current = request.getIfAvailable();
-			return new RpcWebEndpoint(endpoint, (current != null) ? current::ofThisThread : () -> Requester.UNKNOWN);
+			return new RpcWebEndpoint(endpoint, WebAccess.of(environment),
+					(current != null) ? current::ofThisThread : () -> Requester.UNKNOWN);
 		}
 
 		/**
-		 * Finds the sender of an HTTP request, and checks who can send one.
+		 * Finds the sender of an HTTP request.
 		 */
 		@Configuration(proxyBeanMethods = false)
 		@ConditionalOnWebApplication
@@ -196,13 +197,6 @@ public final class RpcEndpointAutoConfiguration {
 				return new CurrentRequest(new CrossOriginGuard(cors.toCorsConfiguration()));
 			}
 
-			@Bean
-			OpenEndpointCheck rpcOpenEndpointCheck(Environment environment,
-					ObjectProvider<WebEndpointsSupplier> endpoints, ConfigurableListableBeanFactory beans) {
-				return new OpenEndpointCheck(environment, new WebControl(endpoints),
-						new ApplicationBeans(beans).hasFilterChain());
-			}
-
 		}
 
 		/**
@@ -213,8 +207,9 @@ public final class RpcEndpointAutoConfiguration {
 		static class ReactiveConfiguration {
 
 			@Bean
-			RpcReactiveWebEndpoint rpcReactiveWebEndpoint(RpcEndpoint endpoint, CurrentRequest request) {
-				return new RpcReactiveWebEndpoint(endpoint, request.ofThisSubscriber());
+			RpcReactiveWebEndpoint rpcReactiveWebEndpoint(RpcEndpoint endpoint, CurrentRequest request,
+					Environment environment) {
+				return new RpcReactiveWebEndpoint(endpoint, WebAccess.of(environment), request.ofThisSubscriber());
 			}
 
 			// No autowire candidate: an application may inject its only WebFilter

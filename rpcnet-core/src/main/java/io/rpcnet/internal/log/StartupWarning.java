@@ -308,14 +308,6 @@ public enum StartupWarning {
 	MULTIPLIED_RETRIES,
 
 	/**
-	 * HTTP callers can reach the {@code rpcnet} Actuator endpoint, with which they can
-	 * drain the node.
-	 * <p>
-	 * Fix: Set {@code management.server.port} to a port that callers cannot reach.
-	 */
-	OPEN_MANAGEMENT_PORT,
-
-	/**
 	 * TLS is disabled for calls or for gossip, so anyone on the network can read and
 	 * forge them.
 	 * <p>

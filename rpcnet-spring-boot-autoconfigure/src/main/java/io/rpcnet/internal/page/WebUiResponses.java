@@ -108,7 +108,7 @@ public final class WebUiResponses {
 		boolean mayCall = this.form != null && who.isHere();
 		return Json.EMPTY.with("namespace", node.cluster().namespace())
 			.with("self", (self.id() != null) ? self.id() : self.label())
-			.with("control", Json.of(this.control.isWritable()))
+			.with("control", Json.of(this.control.isOffered()))
 			.with("contracts", mayCall ? this.catalog.describe().at("contracts") : Json.of(List.of()));
 	}
 
@@ -140,9 +140,9 @@ public final class WebUiResponses {
 	}
 
 	private WebEndpointResponse<?> control(String action, Requester who) {
-		if (!this.control.isWritable()) {
-			return failure(FORBIDDEN, "The 'rpcnet' endpoint must be exposed over HTTP, and "
-					+ "'management.endpoint.rpcnet.access' must be 'unrestricted'.");
+		String rejection = this.control.rejection();
+		if (rejection != null) {
+			return failure(FORBIDDEN, rejection);
 		}
 		Object result = this.nodes.control().change(action, null, null, who);
 		return (result != null) ? new WebEndpointResponse<>(result)

@@ -6,7 +6,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.WebApplicationType;
@@ -47,10 +45,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 class RpcHttpAutoConfigurationTests {
 
-	private static final String SHARED_PORT = "shares its port with the 'rpcnet' Actuator endpoint";
-
-	private static final String WRITABLE_ENDPOINT = "management.endpoints.web.exposure.include=rpcnet";
-
 	private final ApplicationContextRunner withoutServices = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(RpcHttpAutoConfiguration.class));
 
@@ -76,8 +70,7 @@ class RpcHttpAutoConfigurationTests {
 	@Test
 	void offersContractsOfApplicationUnderConfiguredPath(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class, "--rpcnet.http.contracts[0]=*",
-				"--rpcnet.http.anonymous=*", "--rpcnet.http.path=/api/calls/",
-				"--management.endpoints.web.exposure.include=rpcnet", "--management.endpoint.rpcnet.access=read-only");
+				"--rpcnet.http.anonymous=*", "--rpcnet.http.path=/api/calls/");
 		assertThat(post(node, "/api/calls/shop.Stock/v1/count").body()).isEqualTo("3");
 		assertThat(post(node, "/rpc/shop.Stock/v1/count").statusCode()).isEqualTo(404);
 		assertThat(node.getBean(RouteTable.class).allContracts()).map(Contract::name)
@@ -87,7 +80,7 @@ class RpcHttpAutoConfigurationTests {
 				.contains("does not exist, or 'rpcnet.http.contracts' does not list it"));
 		assertThat(output).contains("Offering [shop.Stock] over HTTP at /api/calls")
 			.containsOnlyOnce("Not offering [reserve, restock] of 'shop.Stock'")
-			.doesNotContain("matches no contract", "rejected with 401", "has no effect", "time out after", SHARED_PORT);
+			.doesNotContain("matches no contract", "rejected with 401", "has no effect", "time out after");
 	}
 
 	@Test
@@ -100,10 +93,9 @@ class RpcHttpAutoConfigurationTests {
 	@Tag("slow")
 	void warnsAboutMistakesInConfiguration(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Shop.class,
-				(builder) -> builder.properties(WRITABLE_ENDPOINT),
 				"--rpcnet.http.contracts=shop.Stock,shop.stock,rpcnet.*", "--rpcnet.http.anonymous=public.*");
 		assertThat(output)
-			.contains("/rpc " + SHARED_PORT, "'rpcnet.*' in 'rpcnet.http.contracts' matches no contract",
+			.contains("'rpcnet.*' in 'rpcnet.http.contracts' matches no contract",
 					"'public.*' in 'rpcnet.http.anonymous' matches no contract",
 					"The most similar contract is 'shop.Stock'",
 					"HTTP calls will be rejected with 401, because this node cannot authenticate callers")
@@ -131,14 +123,13 @@ class RpcHttpAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
-	void directorWithSeparateManagementPortWarnsOnlyAboutTokens(CapturedOutput output) {
-		try (NodesExtension cluster = NodesExtension.withGossip().webServer().properties(WRITABLE_ENDPOINT)) {
+	void directorWarnsOnlyAboutTokens(CapturedOutput output) {
+		try (NodesExtension cluster = NodesExtension.withGossip().webServer()) {
 			cluster.start(Bare.class, "--rpcnet.node.role=director", "--rpcnet.director.forward=shop.*",
-					"--rpcnet.http.contracts=shop.*", "--management.server.port=0",
-					"--management.server.address=127.0.0.1");
+					"--rpcnet.http.contracts=shop.*");
 		}
 		assertThat(output).contains("rejected with 401, because this director cannot verify tokens")
-			.doesNotContain(SHARED_PORT, "matches no contract");
+			.doesNotContain("matches no contract");
 	}
 
 	@Test
@@ -182,17 +173,6 @@ class RpcHttpAutoConfigurationTests {
 			.POST(BodyPublishers.ofString("{\"item\":\"tea\"}"))
 			.build();
 		return HttpClient.newHttpClient().send(request, BodyHandlers.ofString());
-	}
-
-	@ParameterizedTest
-	@Tag("slow")
-	@CsvSource({ "server.address=0.0.0.0, true", "server.address=127.0.0.1, false", "management.server.port=0, false",
-			"management.endpoint.rpcnet.access=read-only, false", "rpcnet.dev.enabled=true, true" })
-	void unprotectedEndpointIsReportedWithoutTheGateway(String property, boolean open, CapturedOutput output,
-			@TempDir Path directory) {
-		this.nodes.properties(WRITABLE_ENDPOINT, "server.address=0.0.0.0", "rpcnet.dev.directory=" + directory)
-			.start(Shop.class, "--" + property);
-		assertThat(output.getAll().contains("[open-management-port]")).isEqualTo(open);
 	}
 
 	@EnableAutoConfiguration

@@ -15,10 +15,11 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * The {@link RpcWebEndpoint} of reactive web servers.
  *
  * @param endpoint the extended endpoint
+ * @param access decides whether requests may run actions
  * @param requester finds the sender of the subscriber's request
  */
 @EndpointWebExtension(endpoint = RpcEndpoint.class)
-public record RpcReactiveWebEndpoint(RpcEndpoint endpoint, Mono<Requester> requester) {
+public record RpcReactiveWebEndpoint(RpcEndpoint endpoint, WebAccess access, Mono<Requester> requester) {
 
 	@ReadOperation
 	WebEndpointResponse<?> view(@Selector String view) {
@@ -34,7 +35,7 @@ public record RpcReactiveWebEndpoint(RpcEndpoint endpoint, Mono<Requester> reque
 	Mono<WebEndpointResponse<?>> describe(@Selector String part, @Nullable Integer weight, @Nullable String tags) {
 		// Some actions read or write files, which would block an event loop
 		return this.requester.publishOn(RpcScheduler.REQUESTS.get())
-			.map((who) -> RpcWebEndpoint.change(this.endpoint, part, weight, tags, who));
+			.map((who) -> RpcWebEndpoint.change(this.endpoint, this.access, part, weight, tags, who));
 	}
 
 }

@@ -54,7 +54,8 @@ class RpcUiEndpointTests {
 	static void start() {
 		// Any spelling that Boot binds to true enables the whole mode
 		nodes.properties("rpcnet.dev.enabled=yes", "rpcnet.dev.directory=" + nodes.newDirectory());
-		asked = nodes.start(Asked.class, "--rpcnet.node.label=asked", "--management.endpoints.web.exposure.include=*");
+		asked = nodes.start(Asked.class, "--rpcnet.node.label=asked", "--management.endpoints.web.exposure.include=*",
+				"--management.endpoint.rpcnet.access=unrestricted");
 		worker = nodes.start(Worker.class, "--rpcnet.node.label=worker", "--management.endpoint.rpcnetui.access=none",
 				NodesExtension.seed(asked));
 		Awaitility.await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(get("cluster")).hasSize(2));

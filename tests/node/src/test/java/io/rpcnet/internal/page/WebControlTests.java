@@ -33,14 +33,15 @@ class WebControlTests {
 				"management.endpoints.jmx.exposure.include=rpcnet");
 
 	@ParameterizedTest
-	@CsvSource({ "rpcnetui, unrestricted", "*, read-only" })
-	void whenEndpointCannotDrainOverHttpThenPageCannot(String exposed, String access) throws Exception {
+	@CsvSource({ "rpcnetui, unrestricted, must be exposed over HTTP", "*, read-only, must be exposed over HTTP",
+			"*, '', is read-only on the application" })
+	void whenEndpointCannotDrainOverHttpThenPageCannot(String exposed, String access, String reason) throws Exception {
 		ConfigurableApplicationContext node = this.nodes.start(Application.class,
 				"--management.endpoints.web.exposure.include=" + exposed,
 				"--management.endpoint.rpcnet.access=" + access);
 		HttpResponse<String> response = drain(node);
 		assertThat(response.statusCode()).isEqualTo(403);
-		assertThat(response.body()).contains("must be exposed over HTTP");
+		assertThat(response.body()).contains(reason);
 		assertThat(node.getBean(RpcDrain.class).state()).isEqualTo(RpcDrain.State.ACTIVE);
 	}
 

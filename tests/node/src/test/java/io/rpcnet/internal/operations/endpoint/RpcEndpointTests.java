@@ -59,8 +59,10 @@ class RpcEndpointTests {
 
 	private static final String STORE_PASSWORD = "the-password-of-the-store";
 
+	private static final String UNRESTRICTED = "management.endpoint.rpcnet.access=unrestricted";
+
 	@RegisterExtension
-	private static final NodesExtension sharedNodes = NodesExtension.withTls().webServer();
+	private static final NodesExtension sharedNodes = NodesExtension.withTls().webServer().properties(UNRESTRICTED);
 
 	private static final TestCertificates certificates = new TestCertificates();
 
@@ -75,7 +77,7 @@ class RpcEndpointTests {
 	private static ConfigurableApplicationContext till;
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.withTls().webServer();
+	private final NodesExtension nodes = NodesExtension.withTls().webServer().properties(UNRESTRICTED);
 
 	@BeforeAll
 	static void startShared() throws Exception {
@@ -255,8 +257,9 @@ class RpcEndpointTests {
 
 	@Test
 	@Tag("slow")
-	void everythingIsThereOverJmx() throws Exception {
-		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1");
+	void everythingIsThereOverJmxByDefault() throws Exception {
+		ConfigurableApplicationContext node = start(DrainedShop.class, "shop-1",
+				"--management.endpoint.rpcnet.access=");
 		assertThat(operations(node)).containsExactlyInAnyOrder("node", "view", "control", "describe");
 		assertThat(jmx(node, "node")).extractingByKey("node")
 			.asInstanceOf(InstanceOfAssertFactories.MAP)

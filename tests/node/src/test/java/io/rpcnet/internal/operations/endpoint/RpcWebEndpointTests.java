@@ -25,6 +25,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.NodesExtension;
+import io.rpcnet.lifecycle.RpcDrain;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,6 +41,8 @@ class RpcWebEndpointTests {
 
 	private static final String RESUMED = "{\"changed\":false,\"drain\":\"ACTIVE\"}";
 
+	private static final String UNRESTRICTED = "--management.endpoint.rpcnet.access=unrestricted";
+
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withGossip()
 		.webServer()
@@ -54,7 +57,7 @@ class RpcWebEndpointTests {
 
 	@BeforeAll
 	static void start() {
-		same = nodes.start(Node.class, "--server.forward-headers-strategy=native");
+		same = nodes.start(Node.class, "--server.forward-headers-strategy=native", UNRESTRICTED);
 		separate = nodes.start(Node.class, "--management.server.port=0", "--management.server.address=127.0.0.1",
 				"--management.endpoints.web.cors.allowed-origins=https://ops.example.com",
 				"--management.endpoints.web.cors.allowed-methods=GET,POST");
@@ -75,6 +78,28 @@ class RpcWebEndpointTests {
 			request.headers(headers);
 		}
 		return client.send(request.build(), BodyHandlers.ofString());
+	}
+
+	@Test
+	void whenAccessIsNotSetThenTheApplicationsPortRejectsActionsAndSaysWhatToSet() throws Exception {
+		assertThatActionsAreRejected("--spring.main.web-application-type=servlet");
+	}
+
+	@Test
+	@Tag("slow")
+	void whenAccessIsNotSetThenWebFluxRejectsActions() throws Exception {
+		assertThatActionsAreRejected("--spring.main.web-application-type=reactive");
+	}
+
+	private static void assertThatActionsAreRejected(String webStack) throws Exception {
+		try (ConfigurableApplicationContext node = nodes.start(Node.class, webStack)) {
+			for (HttpResponse<String> response : List.of(post(node, SAME, "drain", ""),
+					post(node, SAME, "drain", "{}", "Content-Type", "application/json"))) {
+				assertThat(response.statusCode()).isEqualTo(405);
+				assertThat(response.body()).contains("'management.endpoint.rpcnet.access' to 'unrestricted'");
+			}
+			assertThat(node.getBean(RpcDrain.class).state()).isEqualTo(RpcDrain.State.ACTIVE);
+		}
 	}
 
 	@ParameterizedTest
@@ -127,7 +152,8 @@ class RpcWebEndpointTests {
 	@Tag("slow")
 	void actionsWorkWhenWebFluxAppliesForwardedHeaders() throws Exception {
 		try (ConfigurableApplicationContext node = nodes.start(Node.class,
-				"--spring.main.web-application-type=reactive", "--server.forward-headers-strategy=framework")) {
+				"--spring.main.web-application-type=reactive", "--server.forward-headers-strategy=framework",
+				UNRESTRICTED)) {
 			assertThat(post(node, SAME, "resume", "", "X-Forwarded-For", "192.0.2.1").body()).isEqualTo(RESUMED);
 		}
 	}

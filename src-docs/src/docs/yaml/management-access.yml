@@ -1,0 +1,4 @@
+management:
+  endpoint:
+    rpcnet:
+      access: unrestricted # or read-only

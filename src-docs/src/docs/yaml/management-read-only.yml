@@ -1,4 +1,0 @@
-management:
-  endpoint:
-    rpcnet:
-      access: read-only
