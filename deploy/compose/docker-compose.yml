@@ -28,7 +28,7 @@ services:
       - sh
       - -ec
       - |
-        make-certificates --ca /authority /directors rpcnet-director director-1 director-2 director-3
+        make-certificates --ca /authority /directors rpcnet-director director-1 director-2 director-3 balancer
         make-certificates --ca /authority /workers rpcnet-worker
         chown -R 10001 /directors /workers
     volumes: ["directors:/directors", "workers:/workers"]

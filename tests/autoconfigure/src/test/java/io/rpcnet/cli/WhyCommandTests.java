@@ -109,7 +109,8 @@ class WhyCommandTests {
 	}
 
 	private static void start(String name, Class<?> application, String... arguments) {
-		started.put(name, nodes.start(application, nodes.certificate(certificates, certificates.named(name))
+		started.put(name, nodes.start(application, nodes
+			.certificate(certificates, certificates.named(name, "127.0.0.1"))
 			.andThen((builder) -> builder.properties("rpcnet.node.label=" + name, "spring.application.name=" + name)),
 				arguments));
 	}

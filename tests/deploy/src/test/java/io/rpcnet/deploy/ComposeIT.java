@@ -268,7 +268,7 @@ class ComposeIT {
 			.run(bundle + "keystore.certificate=file:" + files.resolve("certs/tls.crt"),
 					bundle + "keystore.private-key=file:" + files.resolve("certs/tls.key"),
 					bundle + "truststore.certificate=file:" + files.resolve("trust/ca.crt"),
-					"--rpcnet.client.ssl.bundle=node",
+					"--rpcnet.client.ssl.bundle=node", "--rpcnet.client.ssl.peer-identities=rpcnet-director",
 					"--rpcnet.client.directors=" + addresses.get("balancer") + ":8080")) {
 			assertThat(caller.getBean(CountingClient.WordCount.class)
 				.count("one two".getBytes(StandardCharsets.UTF_8))
@@ -291,11 +291,13 @@ class ComposeIT {
 
 	@Test
 	void httpPortUsesARenewedCertificateWithoutARestart() throws Exception {
-		Result renewal = Script.run("/bin/sh", "-ec", """
-				cd "$0"
-				"$1/make-certificates" --ca authority renewed rpcnet-director director-1 director-2 director-3 renewed
-				for file in tls.key tls.crt; do cat renewed/certs/$file > directors/certs/$file; done
-				""", directory.toString(), Script.DIRECTORY.toString());
+		Result renewal = Script.run("/bin/sh", "-ec",
+				"""
+						cd "$0"
+						"$1/make-certificates" --ca authority renewed rpcnet-director director-1 director-2 director-3 balancer renewed
+						for file in tls.key tls.crt; do cat renewed/certs/$file > directors/certs/$file; done
+						""",
+				directory.toString(), Script.DIRECTORY.toString());
 		assertThat(renewal.status()).as(renewal.err()).isZero();
 		for (String director : nodes("director").toList()) {
 			await().atMost(TIMEOUT)
@@ -314,8 +316,7 @@ class ComposeIT {
 	private static Process client(Path file, Path log) throws IOException {
 		List<String> command = new ArrayList<>(java("director"));
 		command.addAll(List.of("--spring.profiles.active=prod,client", "--certificates=" + directory.resolve("workers"),
-				"--rpcnet.cluster.enabled=false",
-				"--rpcnet.client.contracts.[text.Analyzer].addresses=" + addresses.get("balancer") + ":8080",
+				"--rpcnet.cluster.enabled=false", "--rpcnet.client.contracts.[text.Analyzer].addresses=balancer:8080",
 				"--workers=3", "--json", file.toString()));
 		Process client = new ProcessBuilder(command).redirectError(log.toFile()).start();
 		processes.put("client", client);

@@ -364,16 +364,19 @@ class OperatorScriptsIT {
 	void certificatesOfOneAuthorityHaveTheirOwnNames(String first, String second) throws Exception {
 		assumeThat(isOnPath("openssl")).as("openssl is on the PATH").isTrue();
 		String ca = this.home.resolve("ca").toString();
-		Script.run("make-certificates", first + "=" + ca, this.home.resolve("directors").toString(), "rpcnet-director");
+		Script.run("make-certificates", first + "=" + ca, this.home.resolve("directors").toString(), "rpcnet-director",
+				"10.0.0.7");
 		Script.run("make-certificates", second, ca, this.home.resolve("workers").toString());
 		assertThat(Script.run("/bin/sh", "-c", "cd '%s' && %s".formatted(this.home, """
 				openssl verify -CAfile workers/trust/ca.crt directors/certs/tls.crt
 				openssl x509 -noout -checkhost rpcnet-director -in directors/certs/tls.crt
 				openssl x509 -noout -checkhost rpcnet-director -in workers/certs/tls.crt
+				openssl x509 -noout -checkip 10.0.0.7 -in directors/certs/tls.crt
 				""")).out()).isEqualTo("""
 				directors/certs/tls.crt: OK
 				Hostname rpcnet-director does match certificate
 				Hostname rpcnet-director does NOT match certificate
+				IP 10.0.0.7 does match certificate
 				""");
 	}
 

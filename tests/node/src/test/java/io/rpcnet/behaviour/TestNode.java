@@ -37,7 +37,7 @@ public record TestNode(String name, ConfigurableApplicationContext context, Path
 
 	/** Write the files of the {@code node} SSL bundle, and return its properties. */
 	static String[] writeBundle(Path directory, String name, TestCertificates issuer, List<TestCertificates> trusted) {
-		String[] properties = issuer.write(directory, "node", issuer.named(name + ".example.com"));
+		String[] properties = issuer.write(directory, "node", issuer.named(name + ".example.com", "127.0.0.1"));
 		try {
 			Files.write(directory.resolve("ca.pem"), trusted.stream().map(TestCertificates::authorityPem).toList());
 		}

@@ -182,7 +182,7 @@ class ContractOwnersTests {
 						"--rpcnet.director.contracts.[owners.Tokens].peer-identities=shop.example.com");
 				ConfigurableApplicationContext caller = startCaller("--rpcnet.cluster.enabled=false",
 						"--rpcnet.client.wait-for-worker=1m", "--rpcnet.client.directors=" + address(director),
-						"--rpcnet.client.ssl.verify-host-names=false", "--rpcnet.client.token.value=secret")) {
+						"--rpcnet.client.token.value=secret")) {
 			Catalog catalog = caller.getBean(RpcClientFactory.class).create(Catalog.class);
 			Awaitility.await()
 				.atMost(SOON)
@@ -221,8 +221,8 @@ class ContractOwnersTests {
 				.atMost(SOON)
 				.untilAsserted(() -> assertThatExceptionOfType(RpcException.class)
 					.isThrownBy(caller.getBean(Users.class)::owner)
-					.withMessageContaining(
-							"its certificate is for [DNS:payroll.example.com], but '" + PROPERTY + "' expects"));
+					.withMessageContaining("its certificate is for [DNS:payroll.example.com, IP:127.0.0.1], but '"
+							+ PROPERTY + "' expects"));
 		}
 	}
 

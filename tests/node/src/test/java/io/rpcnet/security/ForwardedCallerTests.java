@@ -90,7 +90,8 @@ class ForwardedCallerTests {
 		this.nodes.join("worker", server, Map.of(), "forwarded.Vault");
 		List<String> all = new ArrayList<>(List.of(director));
 		all.addAll(List.of("--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.*"));
-		return start(DirectorApplication.class, this.certificates.named(DIRECTOR), all.toArray(String[]::new))
+		return start(DirectorApplication.class, this.certificates.named(DIRECTOR, "127.0.0.1"),
+				all.toArray(String[]::new))
 			.getBean(RpcServer.class)
 			.advertisedAddress();
 	}
@@ -142,10 +143,10 @@ class ForwardedCallerTests {
 
 	/** Start a director of a region without workers, and return its address. */
 	private String startOtherRegion(String director) throws Exception {
-		return start(this.otherRegion, DirectorApplication.class, this.certificates.named("far.example.com"),
-				"--rpcnet.node.role=director", "--rpcnet.director.forward=forwarded.Vault",
-				"--rpcnet.director.overflow=forwarded.Vault", "--rpcnet.director.regions[0].name=near",
-				"--rpcnet.director.regions[0].directors=" + director)
+		return start(this.otherRegion, DirectorApplication.class,
+				this.certificates.named("far.example.com", "127.0.0.1"), "--rpcnet.node.role=director",
+				"--rpcnet.director.forward=forwarded.Vault", "--rpcnet.director.overflow=forwarded.Vault",
+				"--rpcnet.director.regions[0].name=near", "--rpcnet.director.regions[0].directors=" + director)
 			.getBean(RpcServer.class)
 			.advertisedAddress();
 	}

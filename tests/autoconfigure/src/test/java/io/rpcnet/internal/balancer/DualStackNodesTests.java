@@ -169,7 +169,7 @@ class DualStackNodesTests {
 			throws SSLException {
 		TestCertificates ca = new TestCertificates();
 		ServerInstance instance = announces ? ServerInstance.random() : null;
-		this.nodes.properties("rpcnet.server.ssl.enabled=true");
+		this.nodes.properties("rpcnet.server.ssl.enabled=true", "rpcnet.client.ssl.verify-host-names=false");
 		connect(this.nodes.certificate(ca, ca.named("client")),
 				ipv4(foreignServer("127.0.0.1", ca.named(name), instance)),
 				"[::1]:" + foreignServer("::1", ca.named("orders"), instance));

@@ -30,6 +30,7 @@ final class DrillAuthority {
 		X509Bundle issued = new CertificateBuilder().ecp256()
 			.subject("CN=" + name)
 			.addSanDnsName(name)
+			.addSanIpAddress("127.0.0.1")
 			.notAfter(Instant.now().plus(lifetime))
 			.buildIssuedBy(this.authority);
 		Files.writeString(target.resolve("ca.pem"), this.authority.getCertificatePEM());

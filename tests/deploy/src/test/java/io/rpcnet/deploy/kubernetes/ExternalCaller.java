@@ -61,7 +61,6 @@ public final class ExternalCaller implements AutoCloseable {
 			.command(KubernetesCluster.JAVA, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
 					System.getProperty("java.class.path"), ExternalCaller.class.getName(), calls.name(),
 					"--rpcnet.node.role=client", discovery, "--rpcnet.client.ssl.bundle=caller",
-					"--rpcnet.client.ssl.verify-host-names=true",
 					bundle + "keystore.certificate=file:" + key.resolve("tls.crt"),
 					bundle + "keystore.private-key=file:" + key.resolve("tls.key"),
 					bundle + "truststore.certificate=file:" + key.resolve("ca.crt"))

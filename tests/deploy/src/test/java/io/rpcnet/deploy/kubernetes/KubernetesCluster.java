@@ -183,9 +183,11 @@ public final class KubernetesCluster implements BeforeAllCallback, TestExecution
 	 * @param key the {@link #copyOfSecret(String) copy of a Secret} to authenticate with
 	 */
 	Result rpcnet(Path key, String address, String arguments) throws Exception {
+		// Certificates do not contain the addresses of pods
+		String options = address.equals(DIRECTORS) ? arguments : arguments + " --verify-host-names=false";
 		return run(
 				"%s -XX:TieredStopAtLevel=1 -jar %s %s --to %s --ca %5$s/ca.crt --certificate %5$s/tls.crt --key %5$s/tls.key"
-					.formatted(JAVA, PROJECT.resolve("rpcnet-cli/target/rpcnet"), arguments, address, key));
+					.formatted(JAVA, PROJECT.resolve("rpcnet-cli/target/rpcnet"), options, address, key));
 	}
 
 	/**
