@@ -140,11 +140,12 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * of which a server's certificate must match. By default, any trusted certificate is
 	 * accepted.
 	 * @param verifyHostNames Whether the certificate of a director or of a server at a
-	 * fixed address must match the configured host name. The name of a 'dns:' address is
-	 * always verified.
+	 * fixed address must match the configured host. Defaults to true, unless the client's
+	 * or the contract's 'peer-identities' is set. The name of a 'dns:' address is always
+	 * verified.
 	 */
 	public record Ssl(@Nullable Boolean enabled, @Nullable String bundle, @DefaultValue List<String> peerIdentities,
-			boolean verifyHostNames) {
+			@Nullable Boolean verifyHostNames) {
 
 		/**
 		 * Create an instance, copying the names.

@@ -25,6 +25,7 @@ import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.RoutingConnector;
 import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.tls.HostNameVerification;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wire.CallerIntroduction;
@@ -107,7 +108,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 			@Nullable AttachedWorkers attached, SelectionRules rules) {
 		DroppedOneWayCalls dropped = new DroppedOneWayCalls(Side.CLIENT, this.monitor.get());
 		RoutingConnector connector = new RoutingConnector(factory, this.runtime.tokens().get().ofConnections(),
-				this.properties.ssl().verifyHostNames(), nodes.directors(), attached, dropped);
+				HostNameVerification.of(this.properties.ssl()).isEnabled(), nodes.directors(), attached, dropped);
 		return new NodeConnections(nodes, connector, () -> shared, this.runtime::countConnections,
 				this.nodeMonitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), rules);
 	}
