@@ -68,7 +68,8 @@ final class Completion {
 			case TEXT -> List.of();
 			case CLUSTER -> matching(new ClusterNames(line).clusters(), prefix);
 			case NODE -> matching(new ClusterNames(line).nodes(), prefix);
-			case NONE -> matching(prefix.startsWith("-") ? options(line.command()) : arguments(line, prefix), prefix);
+			case NONE, BOOLEAN ->
+				matching(prefix.startsWith("-") ? options(line.command()) : arguments(line, prefix), prefix);
 		};
 	}
 

@@ -26,7 +26,7 @@ record DescribeCommand(Session session) {
 
 	/** The options that select a cluster. Examples omit tokens and passwords. */
 	private static final List<String> CLUSTER_OPTIONS = List.of("-c", "--to", "--key-alias", "--plain", "--ca",
-			"--certificate", "--key", "--verify-host-names");
+			"--certificate", "--key");
 
 	void run() {
 		if (this.session.line().words().isEmpty()) {
@@ -104,6 +104,10 @@ record DescribeCommand(Session session) {
 			for (String value : this.session.line().values(option)) {
 				words.addAll(value.isEmpty() ? List.of(option) : List.of(option, value));
 			}
+		}
+		String verify = this.session.line().value("--verify-host-names");
+		if (verify != null) {
+			words.add("--verify-host-names=" + verify);
 		}
 		return words;
 	}

@@ -274,7 +274,7 @@ class RpcNetCommandTests {
 	void verboseOutputShowsTlsButNoSecrets() {
 		CommandRun run = run("call", "shop.Stock.count", "tea", "-v", "--token", "s3cret", "-H", "text/x.key: s3cret");
 		assertThat(run.err())
-			.contains("* TLS: TLSv1.3", "host name not verified", "* Server certificate: 'CN=node'",
+			.contains("* TLS: TLSv1.3", "host name verified", "* Server certificate: 'CN=node'",
 					"* Metadata: text/x.key")
 			.doesNotContain("s3cret");
 	}

@@ -79,14 +79,19 @@ final class ConnectionProblem {
 			return unavailable("The certificate of %s is not valid yet.".formatted(address),
 					"See the runbook 'Clocks differ'.");
 		}
-		if (find(reason, CertificateException.class) instanceof CertificateException problem) {
-			// The JDK reports an invalid chain with a subclass, or with a cause
-			return (problem.getClass() == CertificateException.class && problem.getCause() == null)
-					? unavailable("The certificate of %s does not match the host name.".formatted(address),
-							"Use a host name from the certificate, or specify the cluster's CA with --ca.")
-					: unavailable("The certificate of %s is from a CA that is not trusted.".formatted(address),
-							"Specify the certificate authority (CA) of the cluster with --ca. "
-									+ "For a development node that sets 'rpcnet.dev.directory', set RPCNET_DEV_DIRECTORY instead.");
+		Throwable wrongHost = find(reason, HostTrustManager.WrongHostException.class);
+		if (wrongHost != null) {
+			return unavailable(
+					"The certificate of %s does not match the host name: it is for %s.".formatted(address,
+							wrongHost.getMessage()),
+					"Connect to one of these names, or add '%s' to the certificate. To accept any certificate from the CA in --ca, "
+						.formatted(address.host())
+							+ "add --verify-host-names=false, or CLUSTER.verify-host-names=false in the clusters file.");
+		}
+		if (find(reason, CertificateException.class) != null) {
+			return unavailable("The certificate of %s is from a CA that is not trusted.".formatted(address),
+					"Specify the certificate authority (CA) of the cluster with --ca. "
+							+ "For a development node that sets 'rpcnet.dev.directory', set RPCNET_DEV_DIRECTORY instead.");
 		}
 		String message = String.valueOf(reason.getMessage());
 		if (message.contains(NOT_TLS)) {

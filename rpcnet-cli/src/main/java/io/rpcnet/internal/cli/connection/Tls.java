@@ -3,10 +3,13 @@ package io.rpcnet.internal.cli.connection;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.security.cert.PKIXBuilderParameters;
 import java.security.cert.TrustAnchor;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
@@ -15,36 +18,40 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509ExtendedTrustManager;
 
 import org.jspecify.annotations.Nullable;
 
 /**
  * Secures connections to nodes.
  * <p>
- * As for typed clients, any certificate from the CA is accepted, because the addresses of
- * nodes change. Host names are verified on request, and always if no CA is specified,
- * because anyone can get a certificate from a public CA.
+ * If no CA is specified, all host names are verified, because anyone can get a
+ * certificate from a public CA. If only the CA of development mode is trusted, none is
+ * verified, because all machines share its only certificate.
  */
 public final class Tls {
+
+	private static final String DEVELOPMENT_CA = "CN=RpcNet development authority";
 
 	private final SSLContext context;
 
 	private final ClientKeyManager keyManager;
 
-	private final boolean verifyHostNames;
+	private final Predicate<Address> verified;
 
 	/**
 	 * Create the TLS context.
 	 * @param ca the trusted certificates, or null for those that Java trusts
 	 * @param certificate the client's certificate, or null
-	 * @param verifyHostNames whether the certificate of a node must match its host name
+	 * @param verified the addresses whose host the certificate of a node must match
 	 */
-	public Tls(@Nullable KeyFile ca, @Nullable ClientCertificate certificate, boolean verifyHostNames) {
-		this.verifyHostNames = verifyHostNames || ca == null;
+	public Tls(@Nullable KeyFile ca, @Nullable ClientCertificate certificate, Predicate<Address> verified) {
 		this.keyManager = new ClientKeyManager(certificate);
 		try {
+			HostTrustManager trust = trust(ca);
+			this.verified = (address) -> ca == null || (!isDevelopment(trust) && verified.test(address));
 			this.context = SSLContext.getInstance("TLS");
-			this.context.init(new KeyManager[] { this.keyManager }, (ca != null) ? trust(ca) : null, null);
+			this.context.init(new KeyManager[] { this.keyManager }, new TrustManager[] { trust }, null);
 		}
 		catch (GeneralSecurityException ex) {
 			throw new CallFailedException("", "This JVM does not support TLS: %s.".formatted(ex.getMessage()),
@@ -52,7 +59,18 @@ public final class Tls {
 		}
 	}
 
-	private static TrustManager[] trust(KeyFile ca) throws GeneralSecurityException {
+	private static HostTrustManager trust(@Nullable KeyFile ca) throws GeneralSecurityException {
+		TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
+		if (ca != null) {
+			factory.init(anchors(ca));
+		}
+		else {
+			factory.init((KeyStore) null);
+		}
+		return new HostTrustManager((X509ExtendedTrustManager) factory.getTrustManagers()[0]);
+	}
+
+	private static CertPathTrustManagerParameters anchors(KeyFile ca) throws GeneralSecurityException {
 		Pem pem = new Pem(ca);
 		Set<TrustAnchor> anchors = (pem.isEmpty() ? new KeyStoreFile(ca, "--ca-password").trusted()
 				: pem.certificates())
@@ -61,13 +79,16 @@ public final class Tls {
 			.collect(Collectors.toSet());
 		PKIXBuilderParameters parameters = new PKIXBuilderParameters(anchors, null);
 		parameters.setRevocationEnabled(false);
-		TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-		factory.init(new CertPathTrustManagerParameters(parameters));
-		return factory.getTrustManagers();
+		return new CertPathTrustManagerParameters(parameters);
 	}
 
-	public boolean verifiesHostNames() {
-		return this.verifyHostNames;
+	private static boolean isDevelopment(HostTrustManager trust) {
+		return Stream.of(trust.getAcceptedIssuers())
+			.allMatch((ca) -> ca.getSubjectX500Principal().getName().equals(DEVELOPMENT_CA));
+	}
+
+	public boolean verifiesHostName(Address address) {
+		return this.verified.test(address);
 	}
 
 	/**
@@ -83,7 +104,7 @@ public final class Tls {
 	public SSLSocket secure(Socket socket, Address address) throws IOException {
 		SSLSocket secured = (SSLSocket) this.context.getSocketFactory()
 			.createSocket(socket, address.host(), address.port(), true);
-		if (this.verifyHostNames) {
+		if (verifiesHostName(address)) {
 			SSLParameters parameters = secured.getSSLParameters();
 			parameters.setEndpointIdentificationAlgorithm("HTTPS");
 			secured.setSSLParameters(parameters);

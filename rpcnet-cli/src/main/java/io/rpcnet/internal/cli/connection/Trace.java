@@ -49,7 +49,7 @@ public record Trace(@Nullable Consumer<String> lines) {
 			SSLSession session = secured.getSession();
 			X509Certificate server = (X509Certificate) session.getPeerCertificates()[0];
 			log("TLS: %s, %s, host name %s", session.getProtocol(), session.getCipherSuite(),
-					tls.verifiesHostNames() ? "verified" : "not verified");
+					tls.verifiesHostName(address) ? "verified" : "not verified");
 			log("Server certificate: '%s', issued by '%s', valid until %s", server.getSubjectX500Principal(),
 					server.getIssuerX500Principal(), server.getNotAfter().toInstant());
 			log("Client certificate: %s",

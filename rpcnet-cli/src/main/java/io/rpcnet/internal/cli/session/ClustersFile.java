@@ -85,11 +85,14 @@ final class ClustersFile {
 	}
 
 	/**
-	 * Return a boolean property, in any spelling that Spring accepts. False by default.
+	 * Return a boolean property, in any spelling that Spring accepts, or null.
 	 */
-	boolean isTrue(String cluster, String property) {
+	@Nullable Boolean flag(String cluster, String property) {
 		String key = cluster + "." + property;
-		String value = this.values.getOrDefault(key, "false");
+		String value = this.values.get(key);
+		if (value == null) {
+			return null;
+		}
 		return switch (value.toLowerCase(Locale.ROOT)) {
 			case "true", "yes", "on", "1" -> true;
 			case "false", "no", "off", "0" -> false;

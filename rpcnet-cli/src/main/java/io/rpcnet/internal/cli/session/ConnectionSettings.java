@@ -1,9 +1,11 @@
 package io.rpcnet.internal.cli.session;
 
 import java.nio.file.Path;
+import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.cli.connection.Address;
 import io.rpcnet.internal.cli.connection.ClientCertificate;
 import io.rpcnet.internal.cli.connection.KeyFile;
 import io.rpcnet.internal.cli.connection.Tls;
@@ -21,15 +23,24 @@ import io.rpcnet.internal.cli.terminal.UsageException;
 record ConnectionSettings(CommandLine line, ClustersFile file, String cluster) {
 
 	boolean isEnabled(String name) {
+		return Boolean.TRUE.equals(flag(name));
+	}
+
+	private @Nullable Boolean flag(String name) {
 		// The file comes first, so that an invalid value is always reported
-		return this.file.isTrue(this.cluster, name) || this.line.has("--" + name);
+		Boolean stored = this.file.flag(this.cluster, name);
+		String option = this.line.value("--" + name);
+		return (option != null) ? Boolean.valueOf(!option.equals("false")) : stored;
 	}
 
 	/**
 	 * Create the TLS context.
 	 * @param development supplies the certificates if none are specified
+	 * @param specified the addresses whose host names are verified by default, unlike
+	 * those that nodes advertise
 	 */
-	Tls tls(DevelopmentNodes development) {
+	Tls tls(DevelopmentNodes development, List<Address> specified) {
+		Boolean verify = flag("verify-host-names");
 		Path ca = ca();
 		Path certificate = path("certificate");
 		Path key = path("key");
@@ -40,7 +51,8 @@ record ConnectionSettings(CommandLine line, ClustersFile file, String cluster) {
 			key = development.key();
 		}
 		return new Tls((ca != null) ? new KeyFile(ca, secret("ca-password")) : null,
-				(certificate != null) ? clientCertificate(certificate, key) : null, isEnabled("verify-host-names"));
+				(certificate != null) ? clientCertificate(certificate, key) : null,
+				(address) -> (verify != null) ? verify : specified.contains(address));
 	}
 
 	private ClientCertificate clientCertificate(Path certificate, @Nullable Path key) {

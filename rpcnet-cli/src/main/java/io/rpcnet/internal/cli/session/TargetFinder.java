@@ -60,7 +60,8 @@ public final class TargetFinder {
 		if (!this.file.keys().isEmpty()) {
 			new ClustersFileValidator(this.file, this.name, (warning) -> this.terminal.warn("%s", warning)).validate();
 		}
-		List<Address> addresses = addresses();
+		List<Address> specified = specified();
+		List<Address> addresses = specified.isEmpty() ? running() : specified;
 		ConnectionSettings settings = new ConnectionSettings(this.line, this.file, this.name);
 		warnAboutFileNames();
 		boolean plain = settings.isEnabled("plain");
@@ -75,7 +76,7 @@ public final class TargetFinder {
 				&& !this.development.running().containsKey(this.name)) {
 			this.terminal.warn("There is no cluster '%s' in %s, so only the options apply.", this.name, this.file);
 		}
-		return new Target(addresses, plain ? null : settings.tls(this.development), token,
+		return new Target(addresses, plain ? null : settings.tls(this.development, specified), token,
 				this.line.duration("--timeout", TIMEOUT), !this.line.has("--to") && configuredAddresses().isEmpty(),
 				this.line.has("--verbose") ? new Trace(this.terminal::report) : Trace.OFF);
 	}
@@ -104,7 +105,7 @@ public final class TargetFinder {
 		return this.file.value(this.name, "to");
 	}
 
-	private List<Address> addresses() {
+	private List<Address> specified() {
 		String named = this.line.has("--to") ? String.join(",", this.line.values("--to")) : configuredAddresses();
 		List<Address> addresses = new ArrayList<>();
 		for (String text : named.split(",")) {
@@ -116,7 +117,7 @@ public final class TargetFinder {
 				addresses.add(address);
 			}
 		}
-		return addresses.isEmpty() ? running() : addresses;
+		return addresses;
 	}
 
 	/**

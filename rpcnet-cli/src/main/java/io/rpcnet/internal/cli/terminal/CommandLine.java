@@ -57,7 +57,10 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 				throw new UsageException("unknown option '%s'".formatted(typed));
 			}
 			String value = "";
-			if (option.value() != Option.Value.NONE) {
+			if (option.value() == Option.Value.BOOLEAN) {
+				value = (end < 0) ? "true" : requireBoolean(typed, argument.substring(end + 1));
+			}
+			else if (option.value() != Option.Value.NONE) {
 				if (end < 0 && i == arguments.size()) {
 					throw new UsageException("%s needs a value".formatted(typed));
 				}
@@ -70,6 +73,13 @@ public record CommandLine(String command, List<String> words, Map<String, List<S
 		}
 		String command = words.isEmpty() ? "" : words.remove(0);
 		return new CommandLine(command, List.copyOf(words), options);
+	}
+
+	private static String requireBoolean(String option, String value) {
+		if (!value.equals("true") && !value.equals("false")) {
+			throw new UsageException("%s must be true or false, not '%s'".formatted(option, value));
+		}
+		return value;
 	}
 
 	/** Negative numbers are arguments of methods. */

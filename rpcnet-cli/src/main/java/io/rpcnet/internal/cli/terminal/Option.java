@@ -27,7 +27,7 @@ public enum Option {
 
 	TOKEN(Value.TEXT, "--token"),
 
-	VERIFY_HOST_NAMES(Value.NONE, "--verify-host-names"),
+	VERIFY_HOST_NAMES(Value.BOOLEAN, "--verify-host-names"),
 
 	PLAIN(Value.NONE, "--plain"),
 
@@ -120,7 +120,12 @@ public enum Option {
 	 */
 	public enum Value {
 
-		NONE, TEXT, FILE, CLUSTER, NODE
+		NONE,
+
+		/** Either none, which means true, or one after an equals sign. */
+		BOOLEAN,
+
+		TEXT, FILE, CLUSTER, NODE
 
 	}
 

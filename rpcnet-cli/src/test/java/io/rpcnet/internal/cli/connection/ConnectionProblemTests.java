@@ -36,7 +36,8 @@ class ConnectionProblemTests {
 
 	@Test
 	void whenCertificateHasAnotherNameThenReportsTheHostName() throws IOException {
-		assertThat(failure(tlsServer(this.certificates))).contains("does not match the host name");
+		assertThat(failure(tlsServer(this.certificates))).contains("127.0.0.1",
+				"does not match the host name: it is for other.example.com.", "--verify-host-names=false");
 	}
 
 	@Test
@@ -52,7 +53,7 @@ class ConnectionProblemTests {
 	@Test
 	void certificateIsBlamedOnlyIfTheNodeRejectsIt() {
 		Function<IOException, String> text = (reason) -> ConnectionProblem
-			.explain(new Address("127.0.0.1", 1), reason, new Tls(null, null, true))
+			.explain(new Address("127.0.0.1", 1), reason, new Tls(null, null, (address) -> true))
 			.text();
 		assertThat(List.of(new EOFException(), new SSLException("Remote host terminated the handshake"))).map(text)
 			.allSatisfy((message) -> assertThat(message).contains("timed out", "such as a revoked certificate")
@@ -73,7 +74,7 @@ class ConnectionProblemTests {
 		try (server) {
 			new Thread(() -> respond(server)).start();
 			Path ca = Files.writeString(this.directory.resolve("ca.pem"), this.certificates.authorityPem());
-			Tls tls = new Tls(new KeyFile(ca, null), null, true);
+			Tls tls = new Tls(new KeyFile(ca, null), null, (any) -> true);
 			Address address = new Address(server.getInetAddress().getHostAddress(), server.getLocalPort());
 			return catchThrowableOfType(CallFailedException.class,
 					() -> Connection.open(address, tls, null, Timeouts.SOON, Trace.OFF).close())

@@ -89,7 +89,7 @@ class ClustersFileTests {
 		assertThat(prod.addresses()).containsExactly(new Address("director-1.example.com", 7945),
 				new Address("director-2.example.com", 7945));
 		assertThat(prod.token()).isEqualTo("secret");
-		assertThat(prod.tls().verifiesHostNames()).isTrue();
+		assertThat(prod.tls().verifiesHostName(new Address("advertised", 1))).isTrue();
 		assertThat(find(file, "local").tls()).isNull();
 		assertThat(this.warnings.toString()).isEmpty();
 	}

@@ -33,6 +33,8 @@ class TargetFinderTests {
 
 	private static final TestCertificates certificates = new TestCertificates();
 
+	private static final Address ADVERTISED = new Address("10.0.0.7", 7945);
+
 	@TempDir
 	private Path directory;
 
@@ -54,8 +56,32 @@ class TargetFinderTests {
 	@ParameterizedTest
 	@CsvSource({ "True, true", "yes, true", "ON, true", "False, false" })
 	void booleansAreReadAsSpringReadsThem(String value, boolean verified) throws IOException {
-		assertThat(findProd("prod.verify-host-names = " + value).tls().verifiesHostNames()).isEqualTo(verified);
+		assertThat(findProd("prod.verify-host-names = " + value).tls().verifiesHostName(ADVERTISED))
+			.isEqualTo(verified);
 		assertThat(this.warnings.toString()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			'',                           --json,                    true,  false
+			'',                           --to=b,                    true,  false
+			'',                           --verify-host-names=false, false, false
+			prod.verify-host-names=no,    --json,                    false, false
+			prod.verify-host-names=true,  --verify-host-names=false, false, false
+			prod.verify-host-names=false, --verify-host-names,       true,  true
+			prod.ca=,                     --verify-host-names=false, true,  true
+			""")
+	void byDefaultOnlySpecifiedAddressesAreVerified(String line, String option, boolean specified, boolean advertised)
+			throws IOException {
+		Target target = findProd(line, option);
+		assertThat(target.tls().verifiesHostName(target.addresses().get(0))).isEqualTo(specified);
+		assertThat(target.tls().verifiesHostName(ADVERTISED)).isEqualTo(advertised);
+	}
+
+	@Test
+	void whenOptionIsNoBooleanThenItIsAUsageError() {
+		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> find("--verify-host-names=flase"))
+			.withMessage("--verify-host-names must be true or false, not 'flase'");
 	}
 
 	@ParameterizedTest
@@ -80,7 +106,8 @@ class TargetFinderTests {
 
 	@Test
 	void nameOfAClusterMayBeginWithThatOfAnother() throws IOException {
-		assertThat(findProd("prod.eu.to=b\nprod.eu.verify-host-names=true").tls().verifiesHostNames()).isFalse();
+		assertThat(findProd("prod.eu.to=b\nprod.eu.verify-host-names=true").tls().verifiesHostName(ADVERTISED))
+			.isFalse();
 		assertThat(this.warnings.toString()).isEmpty();
 	}
 

@@ -11,6 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.util.FileSystemUtils;
 
+import io.rpcnet.internal.cli.connection.Address;
+import io.rpcnet.internal.cli.connection.KeyFile;
+import io.rpcnet.internal.cli.connection.Tls;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -34,6 +38,12 @@ class StoredDevelopmentNodesTests {
 			client.lock(Long.MAX_VALUE - 1, 1, false);
 			assertThat(nodes.running()).hasToString("{shop=[127.0.0.1:7945]}");
 		}
+	}
+
+	@Test
+	void certificateIsAcceptedForAnyHost() throws IOException {
+		KeyFile ca = new KeyFile(new ClassPathResource("stored/dev/ca.pem").getFilePath(), null);
+		assertThat(new Tls(ca, null, (address) -> true).verifiesHostName(new Address("laptop", 7945))).isFalse();
 	}
 
 	private FileChannel open(String node) throws IOException {
