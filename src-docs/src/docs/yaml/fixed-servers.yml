@@ -1,7 +1,6 @@
 rpcnet:
   client:
-    ssl:
-      verify-host-names: true
     contracts:
       "[shop.Orders]":
-        addresses: orders.example.com:7945
+        addresses: 10.0.0.7:7945
+        peer-identities: orders.example.com # checked instead of 10.0.0.7

@@ -14,7 +14,6 @@ rpcnet:
   client:
     ssl:
       bundle: node
-      verify-host-names: true
     contracts:
       "[shop.Orders]":
         addresses: shop.example.org:7945

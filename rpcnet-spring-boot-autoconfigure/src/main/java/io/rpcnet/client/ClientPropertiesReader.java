@@ -45,10 +45,11 @@ record ClientPropertiesReader(RpcClientProperties properties) {
 	/**
 	 * Return the TLS context of the client's SSL bundle.
 	 * @param side the subject of error messages
+	 * @param discovers whether it connects to addresses from gossip or a registry
 	 */
-	TlsContext tls(String side, TlsContexts contexts) {
+	TlsContext tls(String side, TlsContexts contexts, boolean discovers) {
 		return contexts.getForClient(side, "rpcnet.client.ssl", this.properties.ssl().bundle(),
-				this.properties.ssl().peerIdentities());
+				this.properties.ssl().peerIdentities(), discovers);
 	}
 
 	/**

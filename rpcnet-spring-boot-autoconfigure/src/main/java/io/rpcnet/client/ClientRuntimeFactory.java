@@ -124,8 +124,17 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 
 	private RpcConnectionFactory sockets(ClientPropertiesReader reader, ClientSettings settings) {
 		EventLoops loops = this.loops.getObject();
-		return reader.connectionFactory(settings, () -> loops, (isEncrypted() && !loops.areInMemory())
-				? reader.tls("The RPC client", this.tlsContexts.getObject()) : null, introductions());
+		return reader.connectionFactory(settings, () -> loops,
+				(isEncrypted() && !loops.areInMemory())
+						? reader.tls("The RPC client", this.tlsContexts.getObject(), discovers()) : null,
+				introductions());
+	}
+
+	// Whatever its typed clients call, a member queries other members for operators
+	private boolean discovers() {
+		return this.properties.discovery() == RpcClientProperties.Discovery.SPRING_CLOUD
+				|| OwnBeans.contain(ClusterMembership.class, beans())
+				|| OwnBeans.isInherited(ClusterMembership.class, beans());
 	}
 
 	/** Determine how this node introduces itself on each new connection. */

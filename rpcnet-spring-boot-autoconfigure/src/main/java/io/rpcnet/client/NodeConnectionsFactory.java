@@ -68,8 +68,8 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 		RpcConnectionFactory sockets = this.runtime.sockets().get();
 		AttachedWorkers workers = attached.getIfAvailable();
 		NodeIdentities identities = new NodeIdentities((name) -> workers != null && workers.grants().covers(name));
-		NodeConnections connections = create(nodes, shared, sockets, workers,
-				new SelectionRules(this.runtime.balancing(), identities, this.runtime.servers()));
+		NodeConnections connections = create(nodes, shared, sockets, HostNameVerification.of(this.properties.ssl()),
+				workers, new SelectionRules(this.runtime.balancing(), identities, this.runtime.servers()));
 		if (workers != null) {
 			notices.ifAvailable((server) -> connections.reportTo(server.readiness()));
 		}
@@ -92,23 +92,29 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 			DirectorNodes directors = new DirectorNodes(
 					ContractSettingsReader.addresses(region.directors(), region.key() + ".directors"), region.name(),
 					LoadBalancingSelector.waitTime(this.runtime.settings().waitForWorker()));
-			return create(new NodeDirectory(directors, null), shared, factory, null,
+			return create(new NodeDirectory(directors, null), shared, factory, hosts(region), null,
 					SelectionRules.unrestricted(this.runtime.balancing()));
 		};
+	}
+
+	// The client's peer identities do not apply to a region that has its own bundle
+	private HostNameVerification hosts(OverflowSettings.Region region) {
+		return (region.bundle() != null) ? new HostNameVerification(this.properties.ssl().verifyHostNames(), false)
+				: HostNameVerification.of(this.properties.ssl());
 	}
 
 	private static TlsContext tls(OverflowSettings.Region region, ClientPropertiesReader reader, TlsContexts contexts) {
 		String side = "The client for the region '%s'".formatted(region.name());
 		String bundle = region.bundle();
 		return (bundle != null) ? contexts.getForClient(side, region.key() + ".ssl", bundle, List.of())
-				: reader.tls(side, contexts);
+				: reader.tls(side, contexts, false);
 	}
 
 	private NodeConnections create(NodeDirectory nodes, EventLoops shared, RpcConnectionFactory factory,
-			@Nullable AttachedWorkers attached, SelectionRules rules) {
+			HostNameVerification hosts, @Nullable AttachedWorkers attached, SelectionRules rules) {
 		DroppedOneWayCalls dropped = new DroppedOneWayCalls(Side.CLIENT, this.monitor.get());
 		RoutingConnector connector = new RoutingConnector(factory, this.runtime.tokens().get().ofConnections(),
-				HostNameVerification.of(this.properties.ssl()).isEnabled(), nodes.directors(), attached, dropped);
+				hosts.isEnabled(), nodes.directors(), attached, dropped);
 		return new NodeConnections(nodes, connector, () -> shared, this.runtime::countConnections,
 				this.nodeMonitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), rules);
 	}

@@ -72,7 +72,7 @@ public class ProxyCallBenchmark {
 	@SuppressWarnings("NullAway") // It overlooks that a nested type may be null
 	private static ClientSettings settings() {
 		ContractSettings contract = new ContractSettings(TIMEOUT, null, TIMEOUT, PayloadCodecs.CBOR, Map.of(),
-				List.of("127.0.0.1:1"), Map.of(), null, null, 0, RetryPolicy.DEFAULT, List.of());
+				List.of("127.0.0.1:1"), Map.of(), null, null, 0, RetryPolicy.DEFAULT, List.of(), true);
 		return new ClientSettings(TIMEOUT, TIMEOUT, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
 				Map.of("benchmarks.Calls", contract));
 	}

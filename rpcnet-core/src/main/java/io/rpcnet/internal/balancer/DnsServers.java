@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import io.netty.util.NetUtil;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.StringUtils;
 
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.balancer.discovery.PeriodicLookup;
@@ -111,9 +110,7 @@ final class DnsServers extends PeriodicLookup {
 	}
 
 	Stream<FixedAddress> servers() {
-		// Certificates and SNI have names without the dot of an absolute name
-		String host = StringUtils.trimTrailingCharacter(this.name.host(), '.');
-		return this.addresses.stream().map((address) -> new FixedAddress(address, this.dataMimeType, host));
+		return this.addresses.stream().map((address) -> new FixedAddress(address, this.dataMimeType, this.name.host()));
 	}
 
 	/** Return why the last lookup has not succeeded, or null. */

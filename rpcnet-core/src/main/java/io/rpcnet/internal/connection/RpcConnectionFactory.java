@@ -121,16 +121,13 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * Open a connection with another payload format.
 	 * @param address {@code host:port}, an IPv6 host in brackets
 	 * @param dataMimeType the MIME type of payloads
-	 * @param name the name that the server's certificate must be for, or null
-	 * @param verifyHost whether it must be for the host of the address, if there is no
-	 * name
+	 * @param verifiedHost the name that the server's certificate must be for, or null for
+	 * any
 	 * @return as {@link #connect(String)}
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
-	public Mono<RSocket> connect(String address, String dataMimeType, @Nullable String name, boolean verifyHost) {
-		HostAndPort target = target(address);
-		return open(target, (name == null && verifyHost) ? target.host() : name)
-			.flatMap((channel) -> setUp(channel, dataMimeType, null));
+	public Mono<RSocket> connect(String address, String dataMimeType, @Nullable String verifiedHost) {
+		return open(target(address), verifiedHost).flatMap((channel) -> setUp(channel, dataMimeType, null));
 	}
 
 	private static HostAndPort target(String address) {

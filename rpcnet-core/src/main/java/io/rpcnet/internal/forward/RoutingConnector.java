@@ -1,5 +1,6 @@
 package io.rpcnet.internal.forward;
 
+import java.net.ConnectException;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -21,7 +22,8 @@ import io.rpcnet.internal.credentials.CachedToken;
  *
  * @param factory opens connections
  * @param token the application's token, or null to identify by certificate alone
- * @param verifyHostNames whether certificates must match the configured host names
+ * @param verifyHostNames whether the certificates of directors must match their
+ * configured host names
  * @param directors the directors that calls go to, or null if they go to members
  * @param attached the workers that are attached to this director, or null
  * @param dropped is told of one-way calls that a connection has not sent
@@ -49,10 +51,18 @@ public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedTok
 			return worker;
 		}
 		if (fixed != null) {
-			return this.factory.connect(address, fixed.dataMimeType(), fixed.resolvedFrom(), this.verifyHostNames);
+			return this.factory.connect(address, fixed.dataMimeType(), fixed.verifiedHost());
 		}
-		// Members may move to other hosts, so their host names are not verified
-		String host = (this.directors != null && this.verifyHostNames) ? this.directors.host(address) : null;
+		if (this.directors == null || !this.verifyHostNames) {
+			return openWithToken(address, member, null, trusted);
+		}
+		String host = this.directors.host(address);
+		return (host != null) ? openWithToken(address, member, host, trusted)
+				: Mono.error(new ConnectException("it is no longer an address of a director"));
+	}
+
+	private Mono<RSocket> openWithToken(String address, @Nullable String member, @Nullable String host,
+			Predicate<List<String>> trusted) {
 		if (this.token == null) {
 			return this.factory.connect(address, member, host, null, trusted);
 		}

@@ -21,11 +21,11 @@ import org.slf4j.helpers.MessageFormatter;
 public enum StartupWarning {
 
 	/**
-	 * A client's SSL bundle has no trust store, so the client accepts any server with a
-	 * certificate from a public certificate authority (CA).
+	 * A client has no trust store, and does not verify the host names of all its servers.
+	 * It would accept any certificate from a public certificate authority (CA).
 	 * <p>
-	 * Fix: Add a trust store, or set {@code rpcnet.client.ssl.verify-host-names} to
-	 * {@code true}.
+	 * Fix: Add a trust store to the SSL bundle, or set
+	 * {@code rpcnet.client.ssl.peer-identities}.
 	 */
 	ANY_SERVER_TRUSTED,
 

@@ -82,15 +82,25 @@ record BundleDiagnosis(String bundle, String property, BundleFiles files) {
 		}
 	}
 
-	void warnIfAnyServerIsTrusted(TlsMaterial material, String side) {
-		String verify = "rpcnet.client.ssl.verify-host-names";
-		if (isOfStores(material) && material.bundle().getStores().getTrustStore() == null
-				&& System.getProperty("javax.net.ssl.trustStore") == null
-				&& !this.files.settings().getProperty(verify, Boolean.class, false)) {
-			StartupWarning.ANY_SERVER_TRUSTED.report(logger,
-					"{} trusts any server with a certificate from a public certificate authority (CA), because "
-							+ "SSL bundle '{}' has no trust store. Add one, or set '{}' to true",
-					side, this.bundle, verify);
+	/**
+	 * Check a client without peer identities. Anyone can get a certificate from a public
+	 * CA, so the client needs a trust store unless it verifies all host names.
+	 * @param discovers whether it connects to addresses from gossip or a registry
+	 */
+	void failIfAnyServerIsTrusted(TlsMaterial material, String side, boolean discovers) {
+		if (!isOfStores(material) || material.bundle().getStores().getTrustStore() != null
+				|| System.getProperty("javax.net.ssl.trustStore") != null) {
+			return;
+		}
+		if (discovers || !this.files.settings().getProperty(HostNameVerification.KEY, Boolean.class, true)) {
+			StartupWarning.ANY_SERVER_TRUSTED
+				.fail("{} trusts any server with a certificate from a public certificate authority (CA), because "
+						+ "SSL bundle '{}' has no trust store, and {}. Set 'spring.ssl.bundle.pem.{}.truststore.certificate' "
+						+ "or 'spring.ssl.bundle.jks.{}.truststore.location' to the CA of your servers, or list their "
+						+ "names in 'rpcnet.client.ssl.peer-identities'", side, this.bundle,
+						discovers ? "addresses from gossip or a registry are not verified"
+								: "'%s' is false".formatted(HostNameVerification.KEY),
+						this.bundle, this.bundle);
 		}
 	}
 

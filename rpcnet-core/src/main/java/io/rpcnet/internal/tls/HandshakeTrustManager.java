@@ -91,7 +91,15 @@ final class HandshakeTrustManager extends X509ExtendedTrustManager {
 
 	@Override
 	public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine) throws CertificateException {
-		check(chain, engine, (shown) -> this.trust.checkServerTrusted(shown, type, engine));
+		check(chain, engine, (shown) -> {
+			try {
+				this.trust.checkServerTrusted(shown, type, engine);
+			}
+			catch (CertificateException ex) {
+				throw WrongHostException.isReportedBy(ex.getMessage())
+						? new WrongHostException(engine.getPeerHost(), shown[0], ex) : ex;
+			}
+		});
 	}
 
 	private void check(X509Certificate[] chain, SSLEngine engine, PeerCheck check) throws CertificateException {

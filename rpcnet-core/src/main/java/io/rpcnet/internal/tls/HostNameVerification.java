@@ -1,6 +1,8 @@
 package io.rpcnet.internal.tls;
 
+import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
@@ -23,6 +25,9 @@ public record HostNameVerification(@Nullable Boolean configured, boolean hasIden
 
 	public static final String KEY = "rpcnet.client.ssl.verify-host-names";
 
+	/** The subject of the CA of development mode, also in stored certificates. */
+	public static final String DEVELOPMENT_CA = "CN=RpcNet development authority";
+
 	/** Return the rule of connections that use the client's TLS configuration. */
 	public static HostNameVerification of(RpcClientProperties.Ssl ssl) {
 		return new HostNameVerification(ssl.verifyHostNames(), !ssl.peerIdentities().isEmpty());
@@ -41,6 +46,15 @@ public record HostNameVerification(@Nullable Boolean configured, boolean hasIden
 
 	public boolean isEnabled() {
 		return (this.configured != null) ? this.configured : !this.hasIdentities;
+	}
+
+	/**
+	 * Return whether only the CA of development mode is trusted. It has signed a single
+	 * certificate, which all machines share, so that one matches every host.
+	 */
+	static boolean isDevelopment(X509Certificate... trusted) {
+		return trusted.length > 0
+				&& Stream.of(trusted).allMatch((ca) -> ca.getSubjectX500Principal().getName().equals(DEVELOPMENT_CA));
 	}
 
 }

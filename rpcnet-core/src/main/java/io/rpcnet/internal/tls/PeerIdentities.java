@@ -63,8 +63,12 @@ public record PeerIdentities(String key, List<String> expected, List<Certificate
 		if (this.patterns.stream().anyMatch((pattern) -> pattern.isOneOf(names))) {
 			return null;
 		}
-		return "its certificate is for %s, but '%s' expects %s"
-			.formatted(StringUtils.truncate(Printable.text(names), LONGEST_TEXT), this.key, this.expected);
+		return "its certificate is for %s, but '%s' expects %s".formatted(text(names), this.key, this.expected);
+	}
+
+	/** Return the alternative names of a peer's certificate, for a message. */
+	static String text(List<String> names) {
+		return StringUtils.truncate(Printable.text(names), LONGEST_TEXT);
 	}
 
 }

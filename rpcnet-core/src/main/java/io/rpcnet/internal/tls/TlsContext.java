@@ -20,14 +20,12 @@ import io.netty.handler.ssl.SslProvider;
 import io.netty.util.ReferenceCountUtil;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.ssl.SslOptions;
+import org.springframework.util.StringUtils;
 
 /**
  * Creates the TLS handlers of connections from one SSL bundle, for servers and clients.
  * The TLS library is BoringSSL or the JDK, as {@link TlsProviders} chooses. The versions
  * are 1.3 and 1.2 unless the bundle names others.
- * <p>
- * By default the address of a peer is not compared with its certificate: members of a
- * cluster change their addresses, but not the CA that signs their certificates.
  */
 public final class TlsContext {
 
@@ -137,7 +135,12 @@ public final class TlsContext {
 	 * @return the handler
 	 */
 	public SslHandler newClientHandler(Channel channel, String host, int port) {
-		return follow(channel, (current) -> verifyingHost(current.client().make(channel.alloc(), host, port)));
+		if (HostNameVerification.isDevelopment(this.handlers.trust().getAcceptedIssuers())) {
+			return newClientHandler(channel);
+		}
+		// Certificates and SNI have names without the dot of an absolute name
+		String name = StringUtils.trimTrailingCharacter(host, '.');
+		return follow(channel, (current) -> verifyingHost(current.client().make(channel.alloc(), name, port)));
 	}
 
 	private SslHandler follow(Channel channel, Function<Handlers, SslHandler> maker) {

@@ -118,6 +118,14 @@ public final class TlsContexts implements AutoCloseable {
 	}
 
 	/**
+	 * Create the TLS context of a side that only connects to configured addresses.
+	 * @see #getForClient(String, String, String, List, boolean)
+	 */
+	public TlsContext getForClient(String side, String prefix, @Nullable String bundle, List<String> identities) {
+		return getForClient(side, prefix, bundle, identities, false);
+	}
+
+	/**
 	 * Create the TLS context of a side that only connects. It needs no certificate. If
 	 * its bundle has no trust store, it trusts the CAs that the JDK trusts.
 	 * @param side the name of the side in messages, such as "The RPC client"
@@ -125,14 +133,16 @@ public final class TlsContexts implements AutoCloseable {
 	 * @param bundle the bundle that its properties name, or null
 	 * @param identities the value of its property {@code peer-identities}: a server's
 	 * certificate must have one of these names; empty for any trusted server
+	 * @param discovers whether it connects to addresses from gossip or a registry
 	 * @return the context
 	 * @throws FailureAnalyzedException if no bundle is configured, or the bundle cannot
 	 * be used, or no certificate can have one of the names
 	 */
-	public TlsContext getForClient(String side, String prefix, @Nullable String bundle, List<String> identities) {
+	public TlsContext getForClient(String side, String prefix, @Nullable String bundle, List<String> identities,
+			boolean discovers) {
 		Use use = find(side, prefix, bundle, new Admission(null, identities(prefix, identities)));
 		if (identities.isEmpty()) {
-			use.diagnosis().warnIfAnyServerIsTrusted(this.opened.get(use.bundle()), side);
+			use.diagnosis().failIfAnyServerIsTrusted(this.opened.get(use.bundle()), side, discovers);
 		}
 		return use.context();
 	}

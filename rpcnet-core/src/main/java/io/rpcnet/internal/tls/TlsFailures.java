@@ -13,7 +13,6 @@ import javax.net.ssl.SSLException;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.NotSslRecordException;
 import org.jspecify.annotations.Nullable;
-import org.springframework.util.PatternMatchUtils;
 import org.springframework.util.StringUtils;
 
 import io.rpcnet.internal.log.Causes;
@@ -24,8 +23,9 @@ import io.rpcnet.internal.log.Causes;
  */
 public final class TlsFailures {
 
-	/** The messages of the JDK, which has no exception type for a wrong host name. */
-	private static final String[] WRONG_HOST_NAME = { "No subject alternative*", "No name matching*" };
+	private static final String WRONG_HOST = "has a certificate for another host name: %s. Connect to a name in the "
+			+ "certificate, or add the host to it. Except for a 'dns:' address, you can instead list its name in "
+			+ "'rpcnet.client.ssl.peer-identities', or set '" + HostNameVerification.KEY + "' to false.";
 
 	/** Both TLS libraries have this word in the message about a received alert. */
 	private static final String ALERT = "alert";
@@ -129,10 +129,10 @@ public final class TlsFailures {
 		if (identity != null) {
 			return "has an unexpected identity: %s.".formatted(identity);
 		}
-		return PatternMatchUtils.simpleMatch(WRONG_HOST_NAME, message(failure, CertificateException.class))
-				? "has a certificate for another host name. The name is verified for a 'dns:' address, or if "
-						+ "'rpcnet.client.ssl.verify-host-names' is true."
-				: null;
+		// With a bundle's own trust manager, the JDK's exception may be the only one
+		String rejection = message(failure, CertificateException.class);
+		return (Causes.include(failure, WrongHostException.class) || WrongHostException.isReportedBy(rejection))
+				? WRONG_HOST.formatted(rejection) : null;
 	}
 
 	private static @Nullable String message(Throwable failure, Class<? extends Throwable> type) {

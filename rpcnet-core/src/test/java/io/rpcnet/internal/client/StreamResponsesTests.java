@@ -119,7 +119,7 @@ class StreamResponsesTests {
 	private Echo client() {
 		ContractSettings contract = new ContractSettings(SOON, null, SOON, PayloadCodecs.CBOR, Map.of(),
 				List.of("127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"), Map.of(), null, null, 0, RetryPolicy.DEFAULT,
-				List.of());
+				List.of(), true);
 		ClientSettings settings = new ClientSettings(SOON, SOON, PayloadCodecs.CBOR, RetryPolicy.DEFAULT,
 				Map.of("test.Echo", contract));
 		return new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()), ListedErrors.NONE,

@@ -204,7 +204,7 @@ class ResumedSessionTests {
 
 	private static Mono<RSocket> connect(RevocableTls tls, SSLServerSocket listener) {
 		return TestConnections.factory(() -> loops, tls::context, "application/cbor", SOON, SOON, 1024 * 1024)
-			.connect("localhost:" + listener.getLocalPort(), "application/cbor", null, true);
+			.connect("localhost:" + listener.getLocalPort(), "application/cbor", "localhost");
 	}
 
 	/**

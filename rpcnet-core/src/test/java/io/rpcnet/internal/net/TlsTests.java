@@ -158,10 +158,13 @@ class TlsTests {
 		TlsContext client = TestTls.of(authority.bundle("client"), ClientAuth.NONE, provider);
 		TestListener proper = listen(authority.bundle("server"), ClientAuth.NONE, provider);
 		TestListener other = listen(authority.bundle(authority.named("shop.example.com")), ClientAuth.NONE, provider);
-		for (String host : List.of("localhost", "127.0.0.1")) {
+		for (String host : List.of("localhost", "localhost.", "127.0.0.1")) {
 			assertAnswers(verified(host, proper, client).block(SOON));
+		}
+		for (String host : List.of("localhost", "127.0.0.1", "shop_1")) {
 			Throwable refusal = catchThrowable(() -> verified(host, other, client).block(SOON));
-			assertThat(ConnectFailures.of(refusal.getCause())).contains("another host name");
+			assertThat(ConnectFailures.of(refusal.getCause()))
+				.contains("another host name: it is for [DNS:shop.example.com], not for '" + host + "'");
 		}
 		assertAnswers(connection(other, client).block(SOON));
 	}
@@ -223,7 +226,7 @@ class TlsTests {
 	}
 
 	private static Mono<RSocket> verified(String host, TestListener listener, TlsContext tls) {
-		return factory(tls).connect(host + ":" + listener.port(), "application/cbor", null, true);
+		return factory(tls).connect(listener.address(), "application/cbor", host);
 	}
 
 	private static RpcConnectionFactory factory(@Nullable TlsContext tls) {

@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
+import io.rpcnet.internal.tls.HostNameVerification;
+
 /**
  * Creates certificates with the JDK's {@code keytool}. The JDK has no public API for
  * this, and development mode alone does not justify another library.
@@ -59,7 +61,7 @@ record Keytool(Path javaHome, Duration timeout) {
 	CertificateSet make(Path directory, Duration validity) throws IOException {
 		Path store = directory.resolve("keys.p12");
 		String password = UUID.randomUUID().toString();
-		generate(store, password, validity, "ca", "CN=RpcNet development authority", "-ext", "bc:c=ca:true,pathlen:0",
+		generate(store, password, validity, "ca", HostNameVerification.DEVELOPMENT_CA, "-ext", "bc:c=ca:true,pathlen:0",
 				"-ext", "ku:c=keyCertSign,cRLSign");
 		generate(store, password, validity, "node", "CN=RpcNet development node", "-signer", "ca", "-ext",
 				"ku:c=digitalSignature", "-ext", "eku=serverAuth,clientAuth", "-ext",

@@ -17,9 +17,20 @@ import io.rpcnet.internal.net.HostAndPort;
  * @param address the address, as host:port, or as dns:host:port for all addresses of a
  * name
  * @param dataMimeType the payload format that a connection to it announces
- * @param resolvedFrom the DNS name that the address was found under, or null
+ * @param verifiedHost the host that the server's certificate must match, or null for any.
+ * Contracts share a connection only if they agree on it
  */
-public record FixedAddress(String address, String dataMimeType, @Nullable String resolvedFrom) {
+public record FixedAddress(String address, String dataMimeType, @Nullable String verifiedHost) {
+
+	/**
+	 * Return an address as it is configured.
+	 * @param verifyHost whether the certificate must match the host. The servers of a
+	 * {@code dns:} address always must, because other applications reuse their addresses
+	 */
+	public static FixedAddress of(String address, String dataMimeType, boolean verifyHost) {
+		HostAndPort server = (verifyHost && dnsName(address) == null) ? HostAndPort.parse(address) : null;
+		return new FixedAddress(address, dataMimeType, (server != null) ? server.host() : null);
+	}
 
 	/** Return the name and port of a dns: address, or null for any other text. */
 	public static @Nullable HostAndPort dnsName(String address) {

@@ -27,7 +27,7 @@ public record ClientSettings(Duration timeout, @Nullable Duration waitForWorker,
 	public ContractSettings contract(String name) {
 		ContractSettings own = this.contracts.get(name);
 		return (own != null) ? own : new ContractSettings(this.timeout, null, this.waitForWorker, this.dataMimeType,
-				Map.of(), List.of(), Map.of(), null, null, 0, this.retry, List.of());
+				Map.of(), List.of(), Map.of(), null, null, 0, this.retry, List.of(), true);
 	}
 
 	public boolean hasAddresses() {

@@ -32,11 +32,12 @@ import io.rpcnet.internal.settings.ConfigurableNames;
  * @param port the RPC port of the service's instances
  * @param retry when calls are retried
  * @param peerIdentities the names of the certificates that may serve it; empty for any
+ * @param verifyHostNames whether certificates must match the hosts of the addresses
  */
 public record ContractSettings(Duration clientTimeout, @Nullable Duration timeout, @Nullable Duration waitForWorker,
 		String dataMimeType, Map<String, String> tags, List<String> addresses,
 		Map<String, RpcClientProperties.Method> methods, RpcClientProperties.@Nullable Token token,
-		@Nullable String serviceId, int port, RetryPolicy retry, List<String> peerIdentities) {
+		@Nullable String serviceId, int port, RetryPolicy retry, List<String> peerIdentities, boolean verifyHostNames) {
 
 	public ContractSettings {
 		tags = Map.copyOf(tags);
@@ -86,7 +87,8 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		Map<String, RpcClientProperties.Method> all = new HashMap<>(this.methods);
 		all.putAll(other.methods);
 		return new ContractSettings(this.clientTimeout, this.timeout, this.waitForWorker, this.dataMimeType, this.tags,
-				this.addresses, all, this.token, this.serviceId, this.port, this.retry, this.peerIdentities);
+				this.addresses, all, this.token, this.serviceId, this.port, this.retry, this.peerIdentities,
+				this.verifyHostNames);
 	}
 
 	private static String methodKey(ContractMethod method) {
@@ -99,7 +101,9 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 
 	/** Return the fixed addresses of the contract; empty to follow membership. */
 	public List<FixedAddress> fixedAddresses() {
-		return this.addresses.stream().map((address) -> new FixedAddress(address, this.dataMimeType, null)).toList();
+		return this.addresses.stream()
+			.map((address) -> FixedAddress.of(address, this.dataMimeType, this.verifyHostNames))
+			.toList();
 	}
 
 }

@@ -26,6 +26,7 @@ import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.settings.RelaxedNameSource;
+import io.rpcnet.internal.tls.HostNameVerification;
 
 /**
  * Reads the settings under {@code rpcnet.client.contracts} for each imported contract.
@@ -94,7 +95,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 				tags(set.tags(), path), servers(set.addresses(), path + ".addresses"),
 				methods(name, path + ".methods", methods, RelaxedNameSource.methodKeys(keys), set.methods()),
 				set.token(), set.serviceId(), set.port(), RetryPolicyReader.read(common.retry(), set, path),
-				set.peerIdentities());
+				set.peerIdentities(),
+				HostNameVerification.of(this.client.ssl()).ofContract(set.peerIdentities()).isEnabled());
 	}
 
 	private static Map<String, RpcClientProperties.Method> methods(String contract, String path,

@@ -60,17 +60,9 @@ class CalledServerTests {
 	}
 
 	@Test
-	void whenHostsAreVerifiedThenOneForAnotherHostIsNotCalled(CapturedOutput output) {
-		String found = "'rpcnet.client.ssl.verify-host-names'";
-		assertThatExceptionOfType(RpcException.class)
-			.isThrownBy(() -> call("--rpcnet.client.ssl.verify-host-names=true"))
-			.withMessageContaining(found);
-		assertThat(output).containsOnlyOnce(found).containsSubsequence(" WARN ", "127.0.0.1:" + port(server), found);
-	}
-
-	@Test
 	void whenItsClockIsBehindThenBothSidesSayToCompareTheClocks(CapturedOutput output) throws Exception {
-		List<String> arguments = new ArrayList<>(List.of("--rpcnet.client.ssl.bundle=later"));
+		List<String> arguments = new ArrayList<>(
+				List.of("--rpcnet.client.ssl.bundle=later", "--rpcnet.client.ssl.verify-host-names=false"));
 		for (String property : authority.write(nodes.newDirectory(), "later", authority.notYetValid("client"))) {
 			arguments.add("--" + property);
 		}

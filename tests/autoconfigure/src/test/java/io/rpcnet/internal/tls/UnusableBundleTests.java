@@ -13,7 +13,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.Stream;
 
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.pkitesting.CertificateBuilder;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -120,20 +118,6 @@ class UnusableBundleTests {
 		}
 		assertThat(failure(ClientAuth.NONE, settings)).isNull();
 		assertThat(failure(null, settings)).isNull();
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "rpcnet.client.ssl.verify-host-names=false,,true", "rpcnet.client.ssl.verify-host-names=true,,false",
-			"rpcnet.client.ssl.verify-host-names=false,shop,false",
-			"spring.ssl.bundle.pem.node.truststore.certificate=${ca},,false" })
-	void warnsIfClientTrustsAnyPublicCertificate(String property, @Nullable String identity, boolean warns,
-			CapturedOutput output) {
-		new ApplicationContextRunner()
-			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, TransportAutoConfiguration.class))
-			.withPropertyValues("spring.ssl.bundle.pem.node.protocol=TLS", "ca=" + this.certificate, property)
-			.run((context) -> context.getBean(TlsContexts.class)
-				.getForClient("The client", "rpcnet.client.ssl", "node", Stream.ofNullable(identity).toList()));
-		assertThat(output.getAll().contains("The client trusts any server")).isEqualTo(warns);
 	}
 
 	@Test
