@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.oauth2.core.DelegatingOAuth2TokenValidator;
@@ -21,6 +22,9 @@ import org.springframework.security.oauth2.jwt.JwtTypeValidator;
  * Validates the claims of a token whose signature was verified.
  */
 final class TokenChecks {
+
+	/** The syntax of a bearer token in RFC 6750, section 2.1. */
+	private static final Pattern SYNTAX = Pattern.compile("\\s*[A-Za-z0-9._~+/-]+=*\\s*");
 
 	private TokenChecks() {
 	}
@@ -40,12 +44,10 @@ final class TokenChecks {
 		if (own.stream().noneMatch(JwtTypeValidator.class::isInstance)) {
 			checks.add(type());
 		}
-		// Clocks differ by some seconds, so a new token may seem to start in the future.
-		// Expired tokens get no such tolerance, as clients renew them in time
 		if (own.stream().noneMatch(JwtTimestampValidator.class::isInstance)) {
 			checks.add(new JwtTimestampValidator());
 		}
-		checks.add(TokenChecks::checkEnd);
+		checks.add(TokenChecks::checkSyntax);
 		if (issuer != null) {
 			checks.add(new JwtIssuerValidator(issuer));
 		}
@@ -64,13 +66,10 @@ final class TokenChecks {
 		return type;
 	}
 
-	private static OAuth2TokenValidatorResult checkEnd(Jwt token) {
-		boolean over = token.getExpiresAt() != null
-				&& token.getExpiresAt().toEpochMilli() <= System.currentTimeMillis();
-		return over
-				? OAuth2TokenValidatorResult
-					.failure(new OAuth2Error("invalid_token", "Jwt expired at " + token.getExpiresAt(), null))
-				: OAuth2TokenValidatorResult.success();
+	// The parser skips other characters in a signature, but a filter chain rejects them
+	private static OAuth2TokenValidatorResult checkSyntax(Jwt token) {
+		return SYNTAX.matcher(token.getTokenValue()).matches() ? OAuth2TokenValidatorResult.success()
+				: OAuth2TokenValidatorResult.failure(new OAuth2Error("invalid_token", "It is malformed", null));
 	}
 
 }

@@ -21,9 +21,8 @@ import io.rpcnet.internal.settings.JwtProperties;
  * <p>
  * The decoder that Boot makes from the properties is replaced by one with the same
  * properties and customizers. Boot's decoder rejects access tokens of the type
- * {@code at+jwt}, accepts tokens for a minute after they expire, needs a servlet request
- * for tokens that are bound to a certificate, and loses the issuer's keys when the issuer
- * cannot be reached for some minutes.
+ * {@code at+jwt}, needs a servlet request for tokens that are bound to a certificate, and
+ * loses the issuer's keys when the issuer cannot be reached for some minutes.
  *
  * @param own the application's blocking or reactive decoder, or null
  * @param customizers returns its customizers of Boot's decoder
@@ -52,10 +51,17 @@ public record TokenDecoders(@Nullable Object own, Supplier<DecoderCustomizers> c
 		}
 		String issuer = settings.issuer();
 		if (issuer != null) {
-			return new Accepted(issuer, (validators) -> ofSettings(settings, validators));
+			return new Accepted(issuer, (validators) -> ofSettings(withAlgorithmsOfHttp(settings), validators));
 		}
 		return (local != null) ? new Accepted(DEVELOPMENT,
 				(validators) -> (token, certificate) -> Mono.fromCallable(() -> decode(token, local))) : null;
+	}
+
+	// Unless it discovers the keys from an issuer, Boot's decoder defaults to RS256
+	private JwtProperties withAlgorithmsOfHttp(JwtProperties settings) {
+		boolean discovers = settings.issuerUri() != null && settings.jwkSetUri() == null;
+		return (this.http.decodesBySettings() && !discovers && settings.jwsAlgorithms().isEmpty())
+				? settings.withAlgorithm("RS256") : settings;
 	}
 
 	private TokenDecoder ofSettings(JwtProperties settings, List<OAuth2TokenValidator<Jwt>> validators) {

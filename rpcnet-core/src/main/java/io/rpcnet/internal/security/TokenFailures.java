@@ -88,6 +88,7 @@ public final class TokenFailures {
 			}
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
 					"The token is not accepted: it is not a signed JWT, was not signed with one of the issuer's keys, "
+							+ "needs its algorithm in '" + JwtProperties.PREFIX + ".jws-algorithms', "
 							+ "or the application's decoder has rejected it.");
 		}
 		return ofApplication("the JWT decoder or a validator", failure, token);

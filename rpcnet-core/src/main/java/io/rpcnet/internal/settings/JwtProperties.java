@@ -58,6 +58,13 @@ public record JwtProperties(@Nullable String jwkSetUri, @DefaultValue List<Strin
 		return Binder.get(environment).bindOrCreate(PREFIX, JwtProperties.class);
 	}
 
+	/** Return these properties with one accepted algorithm. */
+	public JwtProperties withAlgorithm(String algorithm) {
+		return new JwtProperties(this.jwkSetUri, List.of(algorithm), this.issuerUri, this.publicKeyLocation,
+				this.audiences, this.authorityPrefix, this.authoritiesClaimDelimiter, this.authoritiesClaimName,
+				this.authoritiesClaimExpressions, this.principalClaimName);
+	}
+
 	/**
 	 * Return the address of the issuer or of its keys, else the file with its key, or
 	 * null when none of them is set.

@@ -123,10 +123,12 @@ class IssuerTests {
 
 	@Test
 	@Tag("slow")
-	void whenTheTokenExpiresOnALivingConnectionThenTheNextCallIsRejected() {
+	void whenTheClockSkewEndsOnALivingConnectionThenTheNextCallIsRejected() {
 		ConfigurableApplicationContext server = start();
-		Date end = Date.from(Instant.now().plusSeconds(2));
-		String token = this.issuer.token((claims) -> claims.expirationTime(end).claim("permissions", "time"));
+		Date end = Date.from(Instant.now().plusSeconds(3));
+		Date expiry = Date.from(end.toInstant().minusSeconds(60));
+		String token = this.issuer
+			.token((claims) -> claims.issueTime(null).expirationTime(expiry).claim("permissions", "time"));
 		try (RawCaller caller = RawCaller.connect(server, token)) {
 			assertThat(caller.call("issuer.Clock.time", null, "")).isEqualTo("1");
 			Awaitility.await().until(() -> caller.call("issuer.Clock.time", null, "").equals("UNAUTHENTICATED"));

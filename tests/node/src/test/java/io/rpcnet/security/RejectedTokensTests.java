@@ -65,7 +65,7 @@ class RejectedTokensTests {
 	}
 
 	static Stream<Map.Entry<String, String>> tokens() throws JOSEException {
-		Date past = Date.from(Instant.now().minusSeconds(10));
+		Date past = Date.from(Instant.now().minusSeconds(600));
 		Date future = Date.from(Instant.now().plusSeconds(600));
 		Map<String, String> tokens = new TreeMap<>();
 		tokens.put("garbage", "abc");
