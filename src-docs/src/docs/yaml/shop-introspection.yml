@@ -1,7 +1,3 @@
-rpcnet:
-  security:
-    introspection:
-      tokens: all # or non-jwt, to leave JWTs to the JWT decoder
 spring:
   security:
     oauth2:

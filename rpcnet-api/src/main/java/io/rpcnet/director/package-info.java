@@ -61,9 +61,8 @@
  * The director's properties and converters determine the name and permissions in a
  * voucher, so the worker needs no issuer. The worker's {@code rpcnet.security.identities}
  * grants such a caller nothing, and its access rules, including {@code PreAuthorize}
- * annotations, see no other claims. If the director rejects the token, methods that
- * require authentication fail with the director's reason, and other methods see an
- * anonymous caller. If the worker does not list the director in
+ * annotations, see no other claims. If the director rejects the token, the call fails
+ * with the director's reason. If the worker does not list the director in
  * {@code rpcnet.security.directors}, the {@code rpcnet} command lists the worker without
  * its metrics, and cannot drain it with a token.
  */

@@ -21,7 +21,7 @@ public enum DpopWithoutProof {
 	ACCEPT,
 
 	/**
-	 * Nowhere, so relayed tokens of this kind are also rejected.
+	 * Nowhere, which is the default, so relayed tokens of this kind are also rejected.
 	 */
 	REJECT
 

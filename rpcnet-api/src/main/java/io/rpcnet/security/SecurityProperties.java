@@ -36,22 +36,24 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 @ConfigurationProperties("rpcnet.security")
 public record SecurityProperties(@Nullable DefaultRule defaultRule, @DefaultValue("true") boolean enforce,
 		@DefaultValue Map<String, List<String>> identities, @DefaultValue List<String> directors,
-		@DefaultValue Map<String, Contract> contracts, @DefaultValue("rpc-only") DpopWithoutProof dpopWithoutProof,
+		@DefaultValue Map<String, Contract> contracts, @DefaultValue("reject") DpopWithoutProof dpopWithoutProof,
 		@DefaultValue Introspection introspection) {
 
 	/**
 	 * Verification of opaque tokens.
 	 *
 	 * @param tokens Tokens to verify with the application's 'OpaqueTokenIntrospector':
-	 * 'none', 'all', or 'non-jwt', which leaves JWTs to the JWT decoder.
+	 * 'none', 'all', or 'non-jwt', which leaves JWTs to the JWT decoder. With an
+	 * introspector, defaults to 'non-jwt' if there is also a JWT issuer or decoder,
+	 * otherwise to 'all'.
 	 * @param cacheTime How long a node caches an introspected token, and therefore how
 	 * long a revoked token can still start calls.
 	 * @param maxFailuresPerSecond Rejected or failed introspections of unknown tokens per
 	 * second, after which a node rejects all unknown tokens. RPC calls and the HTTP
 	 * gateway are counted separately.
 	 */
-	public record Introspection(@DefaultValue("none") IntrospectedTokens tokens,
-			@DefaultValue("30s") Duration cacheTime, @DefaultValue("50") int maxFailuresPerSecond) {
+	public record Introspection(@Nullable IntrospectedTokens tokens, @DefaultValue("30s") Duration cacheTime,
+			@DefaultValue("50") int maxFailuresPerSecond) {
 
 	}
 

@@ -4,8 +4,11 @@
  * <p>
  * A caller is identified by the token of its request, otherwise by the token in the
  * RSocket SETUP frame, and otherwise by its certificate. Each call has its own security
- * context, which is cleared when the call completes. An invalid token does not close the
- * connection, and methods that are open to any caller still accept the call.
+ * context, which is cleared when the call completes. An invalid token fails the call,
+ * even if its method is open to any caller, but does not close the connection. Health
+ * checks ignore tokens. A node without an issuer or introspector treats the caller of an
+ * open method as anonymous, and can relay its token. In development mode, such a node
+ * does so for each token that is not a valid development token.
  * <p>
  * Each key of {@code rpcnet.security.identities} is a DNS name or a SPIFFE ID, and is
  * written in brackets and quotes. An asterisk matches one whole label of a DNS name, or
@@ -42,8 +45,8 @@
  * RPC differs from HTTP as follows:
  * <ul>
  * <li>Tokens of type {@code at+jwt} or {@code application/at+jwt} are also accepted.</li>
- * <li>DPoP-bound tokens need no proof: see
- * {@link io.rpcnet.security.DpopWithoutProof}.</li>
+ * <li>Without Spring Boot's decoder for HTTP, {@code jws-algorithms} defaults to all RSA
+ * and ECDSA algorithms.</li>
  * <li>Permissions are read from the {@code permissions} claim, in addition to
  * {@code scope} and {@code scp}.</li>
  * <li>Each scope becomes two authorities, one with the {@code SCOPE_} prefix and one
@@ -55,9 +58,14 @@
  * </ul>
  * <p>
  * A certificate-bound token (RFC 8705) is accepted only on a connection that uses that
- * certificate. A verified token is cached for one minute. Calls with an expired token
- * fail, even on a connection that was opened before the token expired. Each call gets a
- * shallow copy of the cached {@code Authentication}.
+ * certificate. Calls fail from 60 seconds after their token has expired, which is Spring
+ * Security's clock skew, even on a connection that was opened earlier.
+ * <p>
+ * If the application has a decoder, validator or converter bean, each call is verified,
+ * and has its own principal. Up to 64 calls with known tokens are verified at a time, and
+ * those of one connection with the same token start in their order. Without such a bean,
+ * a verified token is cached for one minute, and each call gets a shallow copy of the
+ * {@code Authentication}.
  * <p>
  * An {@code AuthenticationException}, {@code AccessDeniedException} or
  * {@code BadJwtException} from the decoder, a validator or the converter rejects the
@@ -75,15 +83,16 @@
  * times do not apply to the keys of a decoder bean.
  * <h2>Opaque tokens</h2>
  * <p>
- * With {@code rpcnet.security.introspection.tokens}, a web application uses the
- * introspector of its web stack, or else the other type. Any other application prefers
- * its own bean to that of Spring Boot, and then the blocking type. The converter bean
- * must be blocking or reactive like the introspector. Changes to these properties need a
- * restart.
+ * An introspector bean applies unless its {@code defaultCandidate} is false. A web
+ * application uses the introspector of its web stack, or else the other type. Any other
+ * application prefers its own bean to that of Spring Boot, and then the blocking type.
+ * The converter bean must be blocking or reactive like the introspector. Changes to these
+ * properties need a restart.
  * <ul>
  * <li>A token is cached for {@code cache-time} from the start of its introspection, or
  * until its {@code exp} attribute if that is earlier. An outage never extends this time.
  * The {@code cnf} attribute binds a token as the claim of a JWT does.</li>
+ * <li>A converter bean runs for each call, with the introspector's cached principal.</li>
  * <li>A {@code BadOpaqueTokenException} rejects the token, as do the exceptions that
  * reject a JWT. Rejections are cached for ten seconds, and other failures for one second,
  * for up to 10,000 tokens.</li>
@@ -91,9 +100,6 @@
  * each have 16 concurrent introspections and a queue of 1,000. A token stays known until
  * it is rejected or expires, or without {@code exp} for four minutes after its cache
  * time. {@code max-failures-per-second} applies only to unknown tokens.</li>
- * <li>A call whose token cannot be verified because of an outage or a limit fails, even
- * if its method is open to any caller. Only built-in services, and attached workers that
- * receive vouchers, treat the caller of an open method as anonymous instead.</li>
  * <li>A voucher has the name and the authorities of the caller, but not the principal of
  * the application.</li>
  * </ul>

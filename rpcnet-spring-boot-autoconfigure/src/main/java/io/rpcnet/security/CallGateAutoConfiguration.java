@@ -1,5 +1,7 @@
 package io.rpcnet.security;
 
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -14,17 +16,18 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.web.context.WebApplicationContext;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.jwt.LocalIssuer;
-import io.rpcnet.internal.jwt.TokenDecoder;
 import io.rpcnet.internal.jwt.TokenDecoders;
 import io.rpcnet.internal.jwt.TokenRuntimeHints;
 import io.rpcnet.internal.migration.HttpTokenChecks;
@@ -64,8 +67,8 @@ import io.rpcnet.transport.ServerProperties;
 public final class CallGateAutoConfiguration {
 
 	/**
-	 * The number of tokens verified at a time. Each one occupies a processor or waits for
-	 * the issuer.
+	 * The number of new tokens verified at a time. Each one occupies a processor or waits
+	 * for the issuer.
 	 */
 	private static final int THREADS = 4;
 
@@ -82,17 +85,32 @@ public final class CallGateAutoConfiguration {
 			ObjectProvider<LocalIssuer> localIssuer) {
 		JwtProperties settings = JwtProperties.of(application.getEnvironment());
 		ApplicationBeans own = new ApplicationBeans(beans);
-		TokenVerifier verifier = introspects(properties)
-				? new IntrospectionFactory(beans, properties.introspection(), settings).create(
-						httpTokens(application, own),
+		SecurityProperties.Introspection introspection = introspection(properties, application, own);
+		TokenVerifier verifier = (introspection.tokens() != IntrospectedTokens.NONE)
+				? new IntrospectionFactory(beans, introspection, settings).create(httpTokens(application, own),
 						() -> jwtVerifier(application, own, settings, validators, localIssuer), EventLoops::wallTime)
 				: jwtVerifier(application, own, settings, validators, localIssuer);
-		return (verifier != null) ? new TokenCallers(verifier, RpcScheduler.BACKGROUND::get, EventLoops::wallTime,
-				Runtime.getRuntime().maxMemory() / PART_OF_HEAP) : null;
+		return (verifier != null) ? new TokenCallers(verifier, RpcThreads.of(application.getClassLoader()),
+				RpcScheduler.BACKGROUND::get, EventLoops::wallTime, Runtime.getRuntime().maxMemory() / PART_OF_HEAP)
+				: null;
 	}
 
-	private static boolean introspects(SecurityProperties properties) {
-		return properties.introspection().tokens() != IntrospectedTokens.NONE;
+	private static SecurityProperties.Introspection introspection(SecurityProperties properties,
+			ApplicationContext application, ApplicationBeans own) {
+		return IntrospectionFactory.withDefaults(properties.introspection(), own,
+				() -> decoders(application, own).find(JwtProperties.of(application.getEnvironment()), null) != null);
+	}
+
+	/** Name the issuer of the accepted tokens, or return null if none are accepted. */
+	private static @Nullable String issuer(SecurityProperties properties, ApplicationContext application,
+			ApplicationBeans own, @Nullable LocalIssuer local) {
+		IntrospectedTokens tokens = introspection(properties, application, own).tokens();
+		if (tokens != IntrospectedTokens.NONE) {
+			return (tokens == IntrospectedTokens.ALL) ? "the introspector" : "the introspector or the JWT decoder";
+		}
+		TokenDecoders.Accepted accepted = decoders(application, own)
+			.find(JwtProperties.of(application.getEnvironment()), local);
+		return (accepted != null) ? accepted.issuer() : null;
 	}
 
 	private static @Nullable TokenVerifier jwtVerifier(ApplicationContext application, ApplicationBeans own,
@@ -103,10 +121,11 @@ public final class CallGateAutoConfiguration {
 		if (accepted == null) {
 			return null;
 		}
-		TokenDecoder decoder = accepted.decoder().apply(validators.orderedStream().toList());
-		TokenReader reader = new TokenReader(settings, decoders.http(), own.rolePrefix(),
-				TokenConverters.find(own, decoders.http()));
-		return new JwtVerifier(decoder, reader,
+		List<OAuth2TokenValidator<Jwt>> checks = validators.orderedStream().toList();
+		Function<Jwt, Mono<AbstractAuthenticationToken>> converter = TokenConverters.find(own, decoders.http());
+		return new JwtVerifier(accepted.decoder().apply(checks),
+				new TokenReader(settings, decoders.http(), own.rolePrefix(), converter),
+				decoders.own() != null || !checks.isEmpty() || converter != null,
 				() -> RpcThreads.of(application.getClassLoader()).boundedElastic("rpcnet-tokens", THREADS, MAX_WAITING),
 				EventLoops::wallTime);
 	}
@@ -127,10 +146,13 @@ public final class CallGateAutoConfiguration {
 	@ConditionalOnMissingBean(name = "rpcCallGate")
 	TokenGate rpcCallGate(SecurityProperties properties, NodeProperties node, ServerProperties server,
 			AccessRules rules, ObjectProvider<TokenCallers> verifiers, ObjectProvider<LocalIssuer> localIssuer,
-			ObjectProvider<RejectedCallListener> rejected) {
+			ObjectProvider<RejectedCallListener> rejected, ApplicationContext application,
+			ConfigurableListableBeanFactory beans) {
 		TokenCallers verifier = verifiers.getIfAvailable();
 		CertificateCallers certificates = CertificateCallers.of(properties, localIssuer.getIfAvailable());
-		TokenGate gate = new TokenGate(verifier, certificates, properties, !node.attachTo().isEmpty(),
+		boolean hasIssuer = verifier != null
+				&& issuer(properties, application, new ApplicationBeans(beans), null) != null;
+		TokenGate gate = new TokenGate(verifier, hasIssuer, certificates, properties, !node.attachTo().isEmpty(),
 				rejected.orderedStream().toList());
 		if (!gate.acceptsAnyPermission(properties)) {
 			rules.requireReachable(rules.now(), certificates.granted());
@@ -147,19 +169,11 @@ public final class CallGateAutoConfiguration {
 			ConfigurableListableBeanFactory beans, ObjectProvider<LocalIssuer> localIssuer,
 			ObjectProvider<TlsContexts> tls, ObjectProvider<RpcCertificates> certificates) {
 		ApplicationBeans own = new ApplicationBeans(beans);
-		Supplier<@Nullable String> issuer = () -> {
-			if (introspects(properties)) {
-				return (properties.introspection().tokens() == IntrospectedTokens.ALL) ? "the introspector"
-						: "the introspector or the JWT decoder";
-			}
-			TokenDecoders.Accepted accepted = decoders(application, own)
-				.find(JwtProperties.of(application.getEnvironment()), localIssuer.getIfAvailable());
-			return (accepted != null) ? accepted.issuer() : null;
-		};
+		Supplier<@Nullable String> issuer = () -> issuer(properties, application, own, localIssuer.getIfAvailable());
 		MethodSecurity methods = MethodSecurity.of(beans::containsBean);
 		boolean filterChain = own.hasFilterChain();
 		return new AccessReport(properties, rules, issuer, CertificateReport.of(tls, certificates).used(), methods,
-				filterChain ? new HttpTokenChecks(beans) : null, filterChain && own.hasIntrospector());
+				filterChain ? new HttpTokenChecks(beans) : null);
 	}
 
 }

@@ -135,6 +135,7 @@ class ArchitectureTests {
 			HttpClientReview: lists the beans that affect HTTP clients
 			HttpTokenChecks: lists the security filter chains
 			OtherServerReview: lists the services and interceptors of gRPC and Dubbo
+			TokenFilter: compares the objects of a security filter with the beans
 			# The configuration of the application
 			ApplicationBeans: separates the application's security beans from those of Boot
 			ApplicationProperties: finds the @ConfigurationProperties beans

@@ -4,8 +4,10 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
@@ -65,7 +67,12 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 
 	/** Return whether the application declares a bean, in this context or an ancestor. */
 	public boolean declares(Class<?> type) {
-		Function<ConfigurableListableBeanFactory, List<String>> search = declared(ResolvableType.forClass(type));
+		return declares(ResolvableType.forClass(type));
+	}
+
+	/** Return whether the application declares a bean of a generic type. */
+	public boolean declares(ResolvableType type) {
+		Function<ConfigurableListableBeanFactory, List<String>> search = declared(type);
 		return !search.apply(OwnBeans.nearest(this.beans, search)).isEmpty();
 	}
 
@@ -92,9 +99,14 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 		return properties.issuer() != null || OptionalBeans.findName(this.beans, VERIFIERS) != null;
 	}
 
-	/** Return whether the application verifies opaque tokens. */
+	/** Return whether there is an introspector for general use, perhaps that of Boot. */
 	public boolean hasIntrospector() {
-		return OptionalBeans.exist(this.beans, INTROSPECTOR, REACTIVE_INTROSPECTOR);
+		ClassLoader classes = this.beans.getBeanClassLoader();
+		return Stream.of(INTROSPECTOR, REACTIVE_INTROSPECTOR)
+			.filter((type) -> ClassUtils.isPresent(type, classes))
+			.flatMap((type) -> Stream.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans,
+					ClassUtils.resolveClassName(type, classes), true, false)))
+			.anyMatch(this::isForGeneralUse);
 	}
 
 	/** Return how a servlet or reactive web application treats tokens. */

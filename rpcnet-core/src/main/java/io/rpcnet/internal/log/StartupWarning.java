@@ -427,12 +427,11 @@ public enum StartupWarning {
 	UNUSABLE_TYPE,
 
 	/**
-	 * RPC calls cannot verify tokens, do not apply all checks that HTTP requests get, or
-	 * use an introspector without a timeout.
+	 * RPC calls may skip token checks of a filter chain, or use an introspector without a
+	 * timeout. An error if they certainly skip the application's own code.
 	 * <p>
 	 * Fix: Declare the decoder, introspector or converter as a bean, and give an
-	 * introspector timeouts. For opaque tokens, also set
-	 * {@code rpcnet.security.introspection.tokens}.
+	 * introspector timeouts.
 	 */
 	UNVERIFIED_TOKENS,
 

@@ -39,6 +39,15 @@ public interface CallGate {
 	boolean verifiesTokens();
 
 	/**
+	 * Return whether an invalid token also fails calls to methods that are open to any
+	 * caller.
+	 * @return false if there is no issuer, or only that of development mode
+	 */
+	default boolean hasIssuer() {
+		return false;
+	}
+
+	/**
 	 * Return whether a token is verified by introspection.
 	 * @param token the token
 	 * @return whether only {@link #authenticate} can find out what the token is bound to
@@ -57,10 +66,10 @@ public interface CallGate {
 
 	/**
 	 * Return where DPoP-bound tokens are accepted without a proof.
-	 * @return by default, over RPC only
+	 * @return by default, nowhere
 	 */
 	default DpopWithoutProof dpopWithoutProof() {
-		return DpopWithoutProof.RPC_ONLY;
+		return DpopWithoutProof.REJECT;
 	}
 
 	/**

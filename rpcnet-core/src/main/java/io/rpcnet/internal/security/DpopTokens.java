@@ -60,7 +60,8 @@ public final class DpopTokens {
 		private MissingProofException() {
 			super(RpcStatus.UNAUTHENTICATED,
 					"The token is bound to a key (DPoP), but the call has no verified proof of that key. "
-							+ "See '%s.dpop-without-proof'.".formatted(SecurityKeys.PREFIX));
+							+ "A relayed token has none: to accept it, set '%s.dpop-without-proof' to 'rpc-only' on the called node."
+								.formatted(SecurityKeys.PREFIX));
 		}
 
 	}

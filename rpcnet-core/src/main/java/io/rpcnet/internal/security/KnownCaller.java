@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
  * A caller whose token was verified.
  *
  * @param caller the caller
- * @param voucher what attached workers get instead of the token
+ * @param check identifies the caller of each further call, or null if calls share this
+ * caller
+ * @param voucher what attached workers get instead of the token, if the caller is shared
  * @param thumbprint the SHA-256 hash of the client certificate that the token is bound
  * to, in Base64, or null. A stolen token is useless without the key of this certificate
  * @param needsProof whether the token is bound to a key of its client (DPoP)
@@ -18,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param expiresAt when the token expires, in milliseconds since 1970
  * @param bytes the estimated size on the heap
  */
-record KnownCaller(Caller caller, @Nullable String voucher, @Nullable String thumbprint, boolean needsProof,
-		long recheckAt, long expiresAt, long bytes) {
+record KnownCaller(Caller caller, TokenVerifier.@Nullable CallCheck check, @Nullable String voucher,
+		@Nullable String thumbprint, boolean needsProof, long recheckAt, long expiresAt, long bytes) {
 
 	/**
 	 * Return the thumbprint in a token, or null if it is bound to no certificate.
@@ -39,9 +41,23 @@ record KnownCaller(Caller caller, @Nullable String voucher, @Nullable String thu
 				&& this.thumbprint.equals(String.valueOf(X509CertUtils.computeSHA256Thumbprint(certificate))));
 	}
 
+	boolean isShared() {
+		return this.check == null;
+	}
+
+	/** Return the caller for one call, which may change its authentication. */
+	Caller forCall() {
+		return isShared() ? SingleCallCaller.of(this.caller) : this.caller;
+	}
+
+	KnownCaller withCaller(Caller checked) {
+		return new KnownCaller(checked, this.check, null, this.thumbprint, this.needsProof, this.recheckAt,
+				this.expiresAt, this.bytes);
+	}
+
 	KnownCaller withRecheckAt(long later) {
-		return new KnownCaller(this.caller, this.voucher, this.thumbprint, this.needsProof, later, this.expiresAt,
-				this.bytes);
+		return new KnownCaller(this.caller, this.check, this.voucher, this.thumbprint, this.needsProof, later,
+				this.expiresAt, this.bytes);
 	}
 
 }

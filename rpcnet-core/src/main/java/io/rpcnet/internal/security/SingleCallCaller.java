@@ -33,9 +33,14 @@ final class SingleCallCaller implements Caller {
 	@Override
 	public Authentication principal() {
 		if (this.own == null) {
-			OWN.compareAndSet(this, null, Authentications.copy(this.shared.principal()));
+			OWN.compareAndSet(this, null, copy(this.shared.principal()));
 		}
 		return Objects.requireNonNull(this.own);
+	}
+
+	// The result of the application's converter is never shared, so the class is known
+	private static Authentication copy(Authentication original) {
+		return (original instanceof CallerAuthentication own) ? own.copy() : original.toBuilder().build();
 	}
 
 	@Override

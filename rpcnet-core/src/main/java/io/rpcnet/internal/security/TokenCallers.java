@@ -22,11 +22,15 @@ import reactor.core.scheduler.Scheduler;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.security.TokenVerifier.Purpose;
+import io.rpcnet.internal.thread.BlockingSteps;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
  * Identifies callers by their tokens. Caches the results of a {@link TokenVerifier}, and
- * checks what each token is bound to. Thread-safe.
+ * checks what each token is bound to. The verdict of the application's own beans is never
+ * cached: they run for each call, and a known token only spares that call the queue of
+ * new tokens. Thread-safe.
  */
 public final class TokenCallers implements AutoCloseable {
 
@@ -44,7 +48,15 @@ public final class TokenCallers implements AutoCloseable {
 	/** The heap that a pending verification takes besides the text of the token. */
 	private static final int PENDING_BYTES = 1024;
 
+	/** The application's beans often wait for a database. */
+	private static final int MAX_RUNNING_CHECKS = 64;
+
+	/** Far more than the calls of one connection. */
+	private static final int MAX_WAITING_CHECKS = 100_000;
+
 	private final TokenVerifier verifier;
+
+	private final BlockingSteps checks;
 
 	private final Supplier<Scheduler> background;
 
@@ -53,8 +65,6 @@ public final class TokenCallers implements AutoCloseable {
 	private final LongSupplier clock;
 
 	private final KnownCallers known;
-
-	private final SharedPrincipals principals = new SharedPrincipals();
 
 	private final AtomicBoolean tidyScheduled = new AtomicBoolean();
 
@@ -69,13 +79,17 @@ public final class TokenCallers implements AutoCloseable {
 	/**
 	 * Create an empty cache.
 	 * @param verifier verifies tokens, and is closed with this object
+	 * @param threads creates the threads that run the application's beans
 	 * @param background returns the scheduler that removes expired tokens
 	 * @param clock returns the time in milliseconds since 1970
 	 * @param memory the number of bytes of heap that verified tokens may take. Pending
 	 * ones may take another quarter of it
 	 */
-	public TokenCallers(TokenVerifier verifier, Supplier<Scheduler> background, LongSupplier clock, long memory) {
+	public TokenCallers(TokenVerifier verifier, RpcThreads threads, Supplier<Scheduler> background, LongSupplier clock,
+			long memory) {
 		this.verifier = verifier;
+		this.checks = new BlockingSteps(threads.numbered("rpcnet-tokens-known-"), MAX_RUNNING_CHECKS,
+				MAX_WAITING_CHECKS);
 		this.background = background;
 		this.clock = clock;
 		this.known = new KnownCallers(memory);
@@ -91,14 +105,6 @@ public final class TokenCallers implements AutoCloseable {
 		return token.length() > 0 && token.length() <= MAX_LENGTH && this.verifier.introspects(token);
 	}
 
-	/**
-	 * Return whether a token may be valid although its introspection has failed. An
-	 * outage or a flood must not make its owner anonymous.
-	 */
-	boolean isUndecided(BearerToken token, RpcException failure) {
-		return !TokenFailures.rejectsToken(failure) && introspects(token);
-	}
-
 	boolean readsDefaultClaims() {
 		return this.verifier.readsDefaultClaims();
 	}
@@ -110,7 +116,7 @@ public final class TokenCallers implements AutoCloseable {
 	 */
 	@Nullable KnownCaller known(BearerToken token, @Nullable X509Certificate certificate) {
 		KnownCaller found = cached(token);
-		return (found != null && found.isFor(certificate) && !lacksProof(found)) ? found : null;
+		return (found != null && found.isShared() && found.isFor(certificate) && !lacksProof(found)) ? found : null;
 	}
 
 	private @Nullable KnownCaller cached(BearerToken token) {
@@ -128,7 +134,8 @@ public final class TokenCallers implements AutoCloseable {
 	}
 
 	/**
-	 * Verify a token. Concurrent calls with the same token share one verification.
+	 * Verify a token. Concurrent calls with the same new token take one place in the
+	 * queue.
 	 * @param certificate the verified certificate of the connection, or null without one
 	 * @param purpose applies unless the token was valid before
 	 * @return the caller, on any thread; an {@link RpcException} if the token is not
@@ -142,12 +149,40 @@ public final class TokenCallers implements AutoCloseable {
 		if (token.length() == 0) {
 			return Mono.error(new RpcException(RpcStatus.UNAUTHENTICATED, "Only bearer authentication is supported."));
 		}
-		PendingKey key = new PendingKey(token.sha256(), certificate);
-		return Mono.defer(() -> this.pending.computeIfAbsent(key, (absent) -> start(key, token, purpose)))
-			.filter((known) -> known.isFor(certificate))
-			.switchIfEmpty(Mono.error(() -> new RpcException(RpcStatus.UNAUTHENTICATED,
-					"The token is bound to a different certificate than the one that this connection uses.")))
-			.flatMap((known) -> lacksProof(known) ? Mono.error(DpopTokens.withoutProof()) : Mono.just(known));
+		return Mono.defer(() -> {
+			// Calls that lack the key or certificate of a token must not flood its issuer
+			KnownCaller cached = cached(token);
+			AtomicBoolean first = new AtomicBoolean();
+			Mono<KnownCaller> found = (cached != null) ? Mono.just(cached)
+					: this.pending.computeIfAbsent(new PendingKey(token.sha256(), certificate), (key) -> {
+						first.set(true);
+						return start(key, token, purpose);
+					});
+			return found.doOnNext((known) -> requireBindings(known, certificate))
+				.flatMap((known) -> first.get() ? Mono.just(known) : check(known, token, certificate));
+		});
+	}
+
+	private void requireBindings(KnownCaller known, @Nullable X509Certificate certificate) {
+		if (!known.isFor(certificate)) {
+			throw new RpcException(RpcStatus.UNAUTHENTICATED,
+					"The token is bound to a different certificate than the one that this connection uses.");
+		}
+		if (lacksProof(known)) {
+			throw DpopTokens.withoutProof();
+		}
+	}
+
+	private Mono<KnownCaller> check(KnownCaller known, BearerToken token, @Nullable X509Certificate certificate) {
+		TokenVerifier.CallCheck check = known.check();
+		if (check == null) {
+			return Mono.just(known);
+		}
+		return check.run(certificate, this.checks)
+			.map((read) -> known.withCaller(new VerifiedCaller(read.authentication(), read.permissions(), token, null)))
+			.switchIfEmpty(Mono.error(TokenFailures::rejectedByApplication))
+			.onErrorMap((failure) -> TokenFailures.ofDecoder(failure, token))
+			.doOnError(RpcException.class, (failure) -> forgetIfRejected(token, certificate, failure));
 	}
 
 	private Mono<KnownCaller> start(PendingKey key, BearerToken token, Purpose purpose) {
@@ -167,11 +202,6 @@ public final class TokenCallers implements AutoCloseable {
 	}
 
 	private Mono<KnownCaller> load(BearerToken token, @Nullable X509Certificate certificate, Purpose purpose) {
-		// Calls that lack the key or certificate of a token must not flood its issuer
-		KnownCaller cached = cached(token);
-		if (cached != null && introspects(token)) {
-			return Mono.just(cached);
-		}
 		return this.verifier.verify(token, certificate, purpose)
 			.map((result) -> remember(token, result))
 			.switchIfEmpty(Mono.error(TokenFailures::rejectedByApplication))
@@ -185,11 +215,10 @@ public final class TokenCallers implements AutoCloseable {
 		VerifiedToken read = result.caller();
 		Instant expires = result.expiresAt();
 		long end = (expires != null) ? expires.toEpochMilli() : result.recheckAt() + KEPT_WITHOUT_EXPIRY;
-		this.principals.check(read.authentication().getPrincipal());
 		Caller caller = new VerifiedCaller(read.authentication(), read.permissions(), token, null);
-		String voucher = caller.voucher();
+		String voucher = (result.check() == null) ? caller.voucher() : null;
 		return remember(token,
-				new KnownCaller(caller, voucher, KnownCaller.thumbprintOf(result.claims()),
+				new KnownCaller(caller, result.check(), voucher, KnownCaller.thumbprintOf(result.claims()),
 						DpopTokens.isBound(result.claims()), Math.min(end, result.recheckAt()), end,
 						HeapSize.of(token, result, voucher)));
 	}
@@ -203,7 +232,7 @@ public final class TokenCallers implements AutoCloseable {
 	// While the issuer cannot be reached, tokens that were verified before stay valid
 	private Mono<KnownCaller> extend(BearerToken token, @Nullable X509Certificate certificate, RpcException failure) {
 		KnownCaller before = unexpired(token, certificate);
-		if (before == null) {
+		if (before == null || !before.isShared()) {
 			return Mono.error(failure);
 		}
 		long recheckAt = Math.min(before.expiresAt(), this.clock.getAsLong() + EXTENSION);
@@ -244,6 +273,7 @@ public final class TokenCallers implements AutoCloseable {
 	@Override
 	public void close() {
 		this.tidyTask.dispose();
+		this.checks.close();
 		this.verifier.close();
 	}
 

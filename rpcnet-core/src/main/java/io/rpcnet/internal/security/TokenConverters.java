@@ -51,6 +51,11 @@ public final class TokenConverters {
 		return (found instanceof Converter<?, ?> converter) ? (token) -> convert(converter, token) : null;
 	}
 
+	/** Return whether the application has a converter bean of any type. */
+	public static boolean areDeclared(ApplicationBeans beans) {
+		return beans.declares(BLOCKING) || beans.declares(REACTIVE);
+	}
+
 	/**
 	 * Describe the application's converter beans for a message, without creating them.
 	 */

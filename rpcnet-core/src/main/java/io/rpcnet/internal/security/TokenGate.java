@@ -16,6 +16,7 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.thread.ArrivalOrder;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -33,7 +34,11 @@ public final class TokenGate implements CallGate {
 	/** Callers whose names come from a node that is not trusted to report them. */
 	private static final Caller OF_UNKNOWN_DIRECTOR = new UnverifiedCaller(BearerToken.NOBODY);
 
+	private static final String HEALTH_CHECKS = "rpcnet.Health.";
+
 	private final @Nullable TokenCallers tokens;
+
+	private final boolean hasIssuer;
 
 	private final boolean attached;
 
@@ -48,13 +53,17 @@ public final class TokenGate implements CallGate {
 	/**
 	 * Create a gate.
 	 * @param tokens verifies tokens, or null when no token can be verified
+	 * @param hasIssuer whether the application has configured the issuer of these tokens.
+	 * That of development mode rejects no call to an open method, because the same node
+	 * relays the tokens of other issuers in production
 	 * @param attached whether this node is an attached worker. Other nodes ignore
 	 * vouchers, with which a director could claim any permission
 	 * @param rejected the listeners for rejected calls
 	 */
-	public TokenGate(@Nullable TokenCallers tokens, CertificateCallers certificates, SecurityProperties properties,
-			boolean attached, List<RejectedCallListener> rejected) {
+	public TokenGate(@Nullable TokenCallers tokens, boolean hasIssuer, CertificateCallers certificates,
+			SecurityProperties properties, boolean attached, List<RejectedCallListener> rejected) {
 		this.tokens = tokens;
+		this.hasIssuer = hasIssuer;
 		this.attached = attached;
 		this.rejected = List.copyOf(rejected);
 		use(certificates, properties);
@@ -106,6 +115,11 @@ public final class TokenGate implements CallGate {
 	}
 
 	@Override
+	public boolean hasIssuer() {
+		return this.hasIssuer;
+	}
+
+	@Override
 	public boolean introspects(BearerToken token) {
 		return this.tokens != null && this.tokens.introspects(token);
 	}
@@ -124,7 +138,7 @@ public final class TokenGate implements CallGate {
 		Mono<KnownCaller> verified = (known != null) ? Mono.just(known)
 				: this.tokens.verify(token, null, TokenVerifier.Purpose.HTTP).publishOn(RpcScheduler.CALLS.get());
 		return verified.flatMap((found) -> (found.needsProof() && dpopWithoutProof() != DpopWithoutProof.ACCEPT)
-				? Mono.error(DpopTokens.withoutProof()) : Mono.just(SingleCallCaller.of(found.caller())));
+				? Mono.error(DpopTokens.withoutProof()) : Mono.just(found.forCall()));
 	}
 
 	private static RpcException withoutIssuer() {
@@ -134,7 +148,7 @@ public final class TokenGate implements CallGate {
 
 	@Override
 	public VoucherSource vouchers() {
-		return (this.tokens != null) ? new TokenVouchers(this.tokens) : VoucherSource.WITHOUT_ISSUER;
+		return (this.tokens != null) ? new TokenVouchers(this.tokens, this.hasIssuer) : VoucherSource.WITHOUT_ISSUER;
 	}
 
 	// Only the first voucher shows that a director withholds tokens
@@ -166,7 +180,7 @@ public final class TokenGate implements CallGate {
 
 		private @Nullable Vouched lastVouched;
 
-		private @Nullable Scheduler loop;
+		private @Nullable ArrivalOrder order;
 
 		private TokenConnection(RpcPeer peer, @Nullable BearerToken connectionToken, @Nullable Caller authenticated) {
 			this.peer = peer;
@@ -205,7 +219,7 @@ public final class TokenGate implements CallGate {
 			}
 			Voucher.Rejection rejection = known.rejection();
 			return (rejection != null) ? decide(route, rule, BearerToken.NOBODY,
-					new RpcException(rejection.status(), Printable.text(rejection.reason())), rejection.undecided())
+					new RpcException(rejection.status(), Printable.text(rejection.reason())), rejection.ofIssuer())
 					: decide(route, rule, known.caller());
 		}
 
@@ -228,7 +242,7 @@ public final class TokenGate implements CallGate {
 		public @Nullable Caller admit(CallMetadata request, AccessRule rule) {
 			String route = request.route();
 			if (this.authenticated != null) {
-				return decide(route, rule, this.authenticated);
+				return authorize(route, rule, this.authenticated);
 			}
 			BearerToken token = request.token();
 			BearerToken sent = (token != null) ? token : this.connectionToken;
@@ -247,7 +261,11 @@ public final class TokenGate implements CallGate {
 				return rule.isOpen() ? new UnverifiedCaller(sent) : decide(route, rule, sent, withoutIssuer(), false);
 			}
 			KnownCaller known = verifier.known(sent, this.peer.certificate());
-			return (known != null) ? decide(route, rule, known.caller()) : null;
+			if (known != null) {
+				return decide(route, rule, known.caller());
+			}
+			// The health of this node does not depend on the issuer
+			return route.startsWith(HEALTH_CHECKS) ? new UnverifiedCaller(sent) : null;
 		}
 
 		@Override
@@ -259,23 +277,28 @@ public final class TokenGate implements CallGate {
 			if (sent == null || verifier == null) {
 				throw new IllegalStateException("There is nothing to verify");
 			}
-			return verifier.verify(sent, this.peer.certificate())
-				.publishOn(loop())
-				.<Supplier<Caller>>map((known) -> () -> decide(route, rule, known.caller()))
+			// A caller's calls start in their order, however long the check of each takes
+			return order().keep(sent, verifier.verify(sent, this.peer.certificate()), (known) -> !known.isShared())
+				.<Supplier<Caller>>map((known) -> () -> authorize(route, rule, known.forCall()))
 				.onErrorResume(RpcException.class,
-						(failure) -> Mono
-							.just(() -> decide(route, rule, sent, failure, verifier.isUndecided(sent, failure))))
+						(failure) -> Mono.just(() -> decide(route, rule, sent, failure, TokenGate.this.hasIssuer)))
 				.map(Supplier::get);
 		}
 
-		private Scheduler loop() {
-			if (this.loop == null) {
-				this.loop = Schedulers.fromExecutor(this.peer.loop());
+		private ArrivalOrder order() {
+			if (this.order == null) {
+				Scheduler loop = Schedulers.fromExecutor(this.peer.loop());
+				this.order = new ArrivalOrder(() -> loop);
 			}
-			return this.loop;
+			return this.order;
 		}
 
-		private Caller decide(String route, AccessRule rule, Caller caller) {
+		/** Check a call whose caller other calls share. */
+		private Caller decide(String route, AccessRule rule, Caller shared) {
+			return SingleCallCaller.of(authorize(route, rule, shared));
+		}
+
+		private Caller authorize(String route, AccessRule rule, Caller caller) {
 			RpcException rejection = rule.rejection(caller, route);
 			if (rejection != null && caller == OF_UNKNOWN_DIRECTOR) {
 				rejection = new RpcException(rejection.status(),
@@ -292,17 +315,25 @@ public final class TokenGate implements CallGate {
 			if (rejection != null) {
 				reject(route, caller, rejection);
 			}
-			// The caller of an HTTP request belongs to that request already
-			return (caller != this.authenticated) ? SingleCallCaller.of(caller) : caller;
+			return caller;
 		}
 
-		// A token that is not valid here may be valid on a node that this one calls
-		private Caller decide(String route, AccessRule rule, BearerToken sent, RpcException failure,
-				boolean undecided) {
-			if (!rule.isOpen() || (undecided && !Contract.isBuiltIn(route))) {
+		/**
+		 * Check a call whose token is not accepted.
+		 * @param ofIssuer whether a configured issuer was asked. A node without one
+		 * leaves the token to the nodes that it calls
+		 */
+		private Caller decide(String route, AccessRule rule, BearerToken sent, RpcException failure, boolean ofIssuer) {
+			if (!rule.isOpen()) {
 				reject(route, Caller.NOBODY, failure);
 			}
-			return new UnverifiedCaller(sent, failure);
+			else if (ofIssuer && !route.startsWith(HEALTH_CHECKS)) {
+				reject(route, Caller.NOBODY,
+						!TokenFailures.rejectsToken(failure) ? failure
+								: new RpcException(failure.status(), failure.getMessage()
+										+ " The method is open to anonymous callers: send a valid token, or none."));
+			}
+			return new UnverifiedCaller(sent);
 		}
 
 		/**

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.thread.BlockingSteps;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -56,9 +57,25 @@ public interface TokenVerifier extends AutoCloseable {
 	 * @param headers its headers, if it has any
 	 * @param expiresAt when it expires, or null if the issuer has not set a time
 	 * @param recheckAt when it must be verified again, in milliseconds since 1970
+	 * @param check identifies the caller of each further call until then, or null if
+	 * calls may share this caller
 	 */
 	record Result(VerifiedToken caller, Map<String, Object> claims, Map<String, Object> headers,
-			@Nullable Instant expiresAt, long recheckAt) {
+			@Nullable Instant expiresAt, long recheckAt, @Nullable CallCheck check) {
+
+	}
+
+	/** Runs the application's own beans for one call, as a filter chain does. */
+	@FunctionalInterface
+	interface CallCheck {
+
+		/**
+		 * Identify the caller without blocking the calling thread.
+		 * @param certificate the verified certificate of the connection, or null
+		 * @param threads runs the beans
+		 * @return the caller, or a failure as for {@link TokenVerifier#verify}
+		 */
+		Mono<VerifiedToken> run(@Nullable X509Certificate certificate, BlockingSteps threads);
 
 	}
 

@@ -4,6 +4,8 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.thread.ArrivalOrder;
+import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.Voucher;
 
@@ -13,8 +15,14 @@ import io.rpcnet.internal.wire.Voucher;
  * relays it.
  *
  * @param tokens verifies and caches tokens
+ * @param hasIssuer whether the application has configured their issuer
+ * @param order keeps the calls with one token in their order
  */
-record TokenVouchers(TokenCallers tokens) implements VoucherSource {
+record TokenVouchers(TokenCallers tokens, boolean hasIssuer, ArrivalOrder order) implements VoucherSource {
+
+	TokenVouchers(TokenCallers tokens, boolean hasIssuer) {
+		this(tokens, hasIssuer, new ArrivalOrder(RpcScheduler.CALLS::get));
+	}
 
 	@Override
 	public @Nullable String now(BearerToken token) {
@@ -24,14 +32,11 @@ record TokenVouchers(TokenCallers tokens) implements VoucherSource {
 
 	@Override
 	public Mono<String> get(BearerToken token) {
-		return this.tokens.verify(token, null)
-			.<String>mapNotNull(KnownCaller::voucher)
-			.onErrorResume(RpcException.class,
-					(failure) -> Mono.just(
-							Voucher
-								.rejected(new Voucher.Rejection(failure.status(), String.valueOf(failure.getMessage()),
-										this.tokens.isUndecided(token, failure)))
-								.encode()));
+		return this.order.keep(token, this.tokens.verify(token, null), (known) -> !known.isShared())
+			.<String>mapNotNull((known) -> known.isShared() ? known.voucher() : known.caller().voucher())
+			.onErrorResume(RpcException.class, (failure) -> Mono.just(Voucher
+				.rejected(new Voucher.Rejection(failure.status(), String.valueOf(failure.getMessage()), this.hasIssuer))
+				.encode()));
 	}
 
 }

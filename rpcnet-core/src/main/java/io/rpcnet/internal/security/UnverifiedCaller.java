@@ -4,7 +4,6 @@ import java.security.Principal;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.RpcException;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -13,13 +12,8 @@ import io.rpcnet.internal.wire.BearerToken;
  * nodes that verify it.
  *
  * @param token the token
- * @param failure why this node has rejected the token, or null
  */
-public record UnverifiedCaller(BearerToken token, @Nullable RpcException failure) implements Caller {
-
-	public UnverifiedCaller(BearerToken token) {
-		this(token, null);
-	}
+public record UnverifiedCaller(BearerToken token) implements Caller {
 
 	@Override
 	public @Nullable Principal principal() {

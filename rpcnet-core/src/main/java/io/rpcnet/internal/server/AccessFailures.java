@@ -1,7 +1,9 @@
 package io.rpcnet.internal.server;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.expression.EvaluationException;
 import org.springframework.security.access.AccessDeniedException;
+import org.springframework.security.authorization.AuthorizationDeniedException;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.util.ClassUtils;
 
@@ -24,8 +26,9 @@ final class AccessFailures {
 	 * Map an exception of Spring Security to the failure for the caller. Return null for
 	 * any other exception.
 	 */
-	static @Nullable RpcException map(Throwable failure, String route) {
-		return securityPresent ? Security.map(failure, route) : null;
+	static @Nullable RpcException map(Throwable failure, ServerCall call) {
+		RpcStatus status = securityPresent ? Security.status(failure, call) : null;
+		return (status != null) ? new RpcException(status, reason(status, call.route()), failure) : null;
 	}
 
 	/**
@@ -49,10 +52,25 @@ final class AccessFailures {
 
 	private static final class Security {
 
-		private static @Nullable RpcException map(Throwable failure, String route) {
-			RpcStatus status = (failure instanceof AccessDeniedException) ? RpcStatus.PERMISSION_DENIED
-					: (failure instanceof AuthenticationException) ? RpcStatus.UNAUTHENTICATED : null;
-			return (status != null) ? new RpcException(status, reason(status, route), failure) : null;
+		private static final String PACKAGES = "org.springframework.security.";
+
+		private static @Nullable RpcStatus status(Throwable failure, ServerCall call) {
+			if (failure instanceof AuthenticationException
+					|| (isOfMethodSecurity(failure) && call.caller().principal() == null)) {
+				return RpcStatus.UNAUTHENTICATED;
+			}
+			return (failure instanceof AccessDeniedException) ? RpcStatus.PERMISSION_DENIED : null;
+		}
+
+		// An expression such as 'principal.name' cannot be evaluated without a user
+		private static boolean isOfMethodSecurity(Throwable failure) {
+			return failure instanceof AuthorizationDeniedException
+					|| (failure.getCause() instanceof EvaluationException && isThrownBySecurity(failure));
+		}
+
+		private static boolean isThrownBySecurity(Throwable failure) {
+			StackTraceElement[] frames = failure.getStackTrace();
+			return frames.length > 0 && frames[0].getClassName().startsWith(PACKAGES);
 		}
 
 	}

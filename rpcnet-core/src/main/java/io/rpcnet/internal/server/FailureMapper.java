@@ -45,7 +45,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	 * Return the failure for the caller. Never throws.
 	 * @param called the method, or null when the route is unknown
 	 */
-	RpcException map(Throwable failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
+	RpcException map(Throwable failure, @Nullable ServiceMethod called, ServerCall call) {
 		Throwable unwrapped = unwrap(failure);
 		Throwable described = UserCodeErrors.described(unwrapped);
 		Throwable reason = WrappedFailures.unwrap(described);
@@ -94,8 +94,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		return failure.requestId() != null || failure instanceof NotExecutedException;
 	}
 
-	private @Nullable RpcException mapKnown(Throwable failure, @Nullable ServiceMethod called,
-			MonitoredServerCall call) {
+	private @Nullable RpcException mapKnown(Throwable failure, @Nullable ServiceMethod called, ServerCall call) {
 		for (RpcExceptionMapper mapper : this.mappers) {
 			RpcException mapped = map(mapper, failure);
 			if (mapped != null) {
@@ -103,7 +102,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 			}
 		}
 		RpcException invalid = (called != null) ? map((thrown) -> InvalidArguments.map(thrown, called), failure) : null;
-		return (invalid != null) ? invalid : map((thrown) -> AccessFailures.map(thrown, call.route()), failure);
+		return (invalid != null) ? invalid : map((thrown) -> AccessFailures.map(thrown, call), failure);
 	}
 
 	private RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {

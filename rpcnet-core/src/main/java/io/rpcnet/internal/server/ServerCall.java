@@ -31,7 +31,6 @@ import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.CallerContexts;
-import io.rpcnet.internal.security.UnverifiedCaller;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -370,11 +369,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	ServerCall asOneWay() {
 		this.oneWay = true;
 		return this;
-	}
-
-	/** Return why the token was ignored, which only a method without a rule allows. */
-	@Nullable RpcException tokenFailure() {
-		return (this.caller instanceof UnverifiedCaller unverified) ? unverified.failure() : null;
 	}
 
 	@Override

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.server;
 
-import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
@@ -40,7 +39,7 @@ final class ServerFailureClassifier {
 			return rejection(status, cause);
 		}
 		if (status == RpcStatus.UNAUTHENTICATED || status == RpcStatus.PERMISSION_DENIED) {
-			return new CallFailure(status, Reason.DENIED, "", Objects.requireNonNullElse(call.tokenFailure(), cause));
+			return new CallFailure(status, Reason.DENIED, "", cause);
 		}
 		Throwable thrown = (status == RpcStatus.INTERNAL && cause.getCause() != null) ? cause.getCause() : cause;
 		return new CallFailure(status, Reason.EXCEPTION, thrown.getClass().getName(), thrown);

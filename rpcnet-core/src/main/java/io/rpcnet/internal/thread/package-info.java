@@ -1,5 +1,6 @@
 /**
- * Creates the background threads of the library. Open {@link RpcScheduler} first.
+ * Creates the background threads of the library, and runs work on them. Open
+ * {@link RpcScheduler} first.
  */
 @NullMarked
 package io.rpcnet.internal.thread;

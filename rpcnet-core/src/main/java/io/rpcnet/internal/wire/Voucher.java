@@ -40,7 +40,7 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 	}
 
 	/**
-	 * Create the voucher of a token that was rejected.
+	 * Create the voucher of a director that cannot verify tokens.
 	 * @param reason the message for the caller, which must not contain the token
 	 */
 	public static Voucher rejected(RpcStatus status, String reason) {
@@ -60,7 +60,7 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 		StringJoiner fields = new StringJoiner("&");
 		if (this.rejection != null) {
 			fields.add(field("status", this.rejection.status().name())).add(field("reason", this.rejection.reason()));
-			if (this.rejection.undecided()) {
+			if (this.rejection.ofIssuer()) {
 				fields.add(field("undecided", "true"));
 			}
 		}
@@ -72,9 +72,10 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 		if (fields.length() <= MAX_BYTES) {
 			return fields.toString();
 		}
-		return rejected(RpcStatus.UNAUTHENTICATED,
+		return rejected(new Rejection(RpcStatus.UNAUTHENTICATED,
 				"The name and permissions of the caller exceed %d bytes: send a token with fewer permissions."
-					.formatted(MAX_BYTES))
+					.formatted(MAX_BYTES),
+				true))
 			.encode();
 	}
 
@@ -89,7 +90,7 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 	public static Voucher decode(String content) {
 		String name = null;
 		RpcStatus status = null;
-		boolean undecided = false;
+		boolean ofIssuer = false;
 		String reason = "The director rejected the token.";
 		List<String> authorities = new ArrayList<>();
 		List<String> permissions = new ArrayList<>();
@@ -102,14 +103,14 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 				case "permission=" -> permissions.add(value);
 				case "status=" -> status = status(value);
 				case "reason=" -> reason = value;
-				case "undecided=" -> undecided = Boolean.parseBoolean(value);
+				case "undecided=" -> ofIssuer = Boolean.parseBoolean(value);
 				default -> {
 					// A field of a later version
 				}
 			}
 		}
 		if (status != null) {
-			return rejected(new Rejection(status, reason, undecided));
+			return rejected(new Rejection(status, reason, ofIssuer));
 		}
 		if (name == null) {
 			throw malformed();
@@ -140,13 +141,14 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 	}
 
 	/**
-	 * The failure of calls that require authentication.
+	 * The failure of the calls with a token.
 	 *
 	 * @param status the status
 	 * @param reason the message
-	 * @param undecided whether the token may be valid, so that other calls fail too
+	 * @param ofIssuer whether the director has an issuer. Otherwise, only calls that
+	 * require authentication fail. Its field is named {@code undecided}
 	 */
-	public record Rejection(RpcStatus status, String reason, boolean undecided) {
+	public record Rejection(RpcStatus status, String reason, boolean ofIssuer) {
 
 	}
 

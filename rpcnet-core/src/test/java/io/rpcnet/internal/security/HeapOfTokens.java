@@ -23,6 +23,7 @@ import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -49,9 +50,9 @@ public final class HeapOfTokens {
 		NimbusJwtDecoder decoder = NimbusJwtDecoder.withSecretKey(new SecretKeySpec(secret, "HmacSHA256")).build();
 		TokenCallers verifier = new TokenCallers(
 				new JwtVerifier((token, certificate) -> Mono.fromCallable(() -> decoder.decode(token)),
-						new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), Schedulers::immediate,
+						new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), false, Schedulers::immediate,
 						System::currentTimeMillis),
-				Schedulers::immediate, System::currentTimeMillis, Long.MAX_VALUE);
+				RpcThreads.SHARED, Schedulers::immediate, System::currentTimeMillis, Long.MAX_VALUE);
 		List<KnownCaller> known = new ArrayList<>();
 		verifier.verify(BearerToken.of(token(claim, values, 0)), null).block();
 		used();

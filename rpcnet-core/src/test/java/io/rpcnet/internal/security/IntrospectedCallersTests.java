@@ -17,14 +17,18 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.authentication.DisabledException;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
@@ -42,6 +46,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.internal.security.introspection.IntrospectionFactory;
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.security.IntrospectedTokens;
 import io.rpcnet.security.SecurityProperties;
@@ -87,8 +92,9 @@ class IntrospectedCallersTests {
 				new SecurityProperties.Introspection(tokens, Duration.ofSeconds(30), 50),
 				JwtProperties.of(new MockEnvironment()))
 			.create(null, () -> new JwtVerifier((token, certificate) -> Mono.error(new BadJwtException("Forged")),
-					(jwt) -> Mono.empty(), Schedulers::immediate, this.now::get), this.now::get);
-		this.callers = new TokenCallers(verifier, Schedulers::immediate, this.now::get, Long.MAX_VALUE);
+					(jwt) -> Mono.empty(), false, Schedulers::immediate, this.now::get), this.now::get);
+		this.callers = new TokenCallers(verifier, RpcThreads.SHARED, Schedulers::immediate, this.now::get,
+				Long.MAX_VALUE);
 	}
 
 	private OAuth2AuthenticatedPrincipal introspect(String token) {
@@ -282,9 +288,55 @@ class IntrospectedCallersTests {
 		assertThat(user.getCredentials()).isNull();
 	}
 
-	private void convertTo(Authentication user) {
-		this.beans.registerSingleton("converter", (OpaqueTokenAuthenticationConverter) (token, principal) -> user);
+	@Test
+	void converterRunsForEachCallButTheIntrospectorDoesNot() {
+		AtomicInteger conversions = new AtomicInteger();
+		convertWith(
+				(token, principal) -> new TestingAuthenticationToken("" + conversions.incrementAndGet(), null, "user"));
+		assertThat(List.of(callAt(0, "ada"), callAt(0, "ada"))).containsExactly("1", "2");
+		assertThat(this.introspections).hasValue(1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void mutablePrincipalOfTheIntrospectorGetsOneWarning(CapturedOutput output) {
+		callAt(0, "ada");
+		this.beans.destroySingleton("introspector");
+		this.beans.registerSingleton("introspector", (OpaqueTokenIntrospector) (token) -> new Clerk());
 		use(IntrospectedTokens.ALL);
+		flood("ada", 2);
+		assertThat(output).containsOnlyOnce("with the same token share one")
+			.contains(Clerk.class.getName() + ", so a change to its fields [tenant]");
+	}
+
+	private void convertTo(Authentication user) {
+		convertWith((token, principal) -> user);
+	}
+
+	private void convertWith(OpaqueTokenAuthenticationConverter converter) {
+		this.beans.registerSingleton("converter", converter);
+		use(IntrospectedTokens.ALL);
+	}
+
+	static class Clerk implements OAuth2AuthenticatedPrincipal {
+
+		String tenant;
+
+		@Override
+		public Map<String, Object> getAttributes() {
+			return Map.of("sub", getName());
+		}
+
+		@Override
+		public List<GrantedAuthority> getAuthorities() {
+			return List.of();
+		}
+
+		@Override
+		public String getName() {
+			return "Ada";
+		}
+
 	}
 
 }

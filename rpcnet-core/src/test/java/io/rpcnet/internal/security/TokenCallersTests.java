@@ -26,7 +26,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.DisabledException;
 import org.springframework.security.authentication.InternalAuthenticationServiceException;
-import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UsernameNotFoundException;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -38,6 +37,7 @@ import reactor.test.scheduler.VirtualTimeScheduler;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.BearerToken;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,20 +49,13 @@ class TokenCallersTests {
 
 	private static final Duration LIFE = Duration.ofMinutes(10);
 
+	private static final String ENDLESS = "without an expiry time";
+
 	private static final int MEMORY = 200_000;
 
 	private final VirtualTimeScheduler threads = VirtualTimeScheduler.create();
 
-	private final TokenCallers verifier = new TokenCallers(
-			new JwtVerifier((token, certificate) -> Mono
-				.fromCallable(() -> decode(token))
-				.delaySubscription(this.answersAfter, this.threads),
-					(token) -> this.lookup.get()
-						.map((user) -> new VerifiedToken(
-								new CallerAuthentication(token.getTokenValue(), user, List.of()),
-								Permissions.of(List.of(), ""))),
-					() -> this.threads, this::now),
-			() -> this.threads, this::now, MEMORY);
+	private TokenCallers verifier = create(false);
 
 	private Duration answersAfter = Duration.ZERO;
 
@@ -73,6 +66,17 @@ class TokenCallersTests {
 	@AfterEach
 	void close() {
 		this.verifier.close();
+	}
+
+	private TokenCallers create(boolean ofApplication) {
+		JwtVerifier jwts = new JwtVerifier(
+				(token, certificate) -> Mono.fromCallable(() -> decode(token))
+					.delaySubscription(this.answersAfter, this.threads),
+				(token) -> this.lookup.get()
+					.map((user) -> new VerifiedToken(new CallerAuthentication(token.getTokenValue(), user, List.of()),
+							Permissions.of(List.of(), ""))),
+				ofApplication, () -> this.threads, this::now);
+		return new TokenCallers(jwts, RpcThreads.SHARED, () -> this.threads, this::now, MEMORY);
 	}
 
 	private long now() {
@@ -86,7 +90,7 @@ class TokenCallersTests {
 		return Jwt.withTokenValue(token)
 			.header("alg", "none")
 			.subject("ada")
-			.expiresAt(Instant.EPOCH.plus(LIFE))
+			.expiresAt(token.equals(ENDLESS) ? null : Instant.EPOCH.plus(LIFE))
 			.build();
 	}
 
@@ -121,17 +125,22 @@ class TokenCallersTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void mutablePrincipalOfTheApplicationGetsOneWarning(CapturedOutput output) {
-		List<Object> principals = List.of(decode("jwt"), new User("ada", "", List.of()), new Customer("ada"),
-				new Clerk(), new Clerk());
-		for (int i = 0; i < principals.size(); i++) {
-			Object principal = principals.get(i);
-			this.lookup = () -> Mono.just(principal);
-			verify(token(i)).block();
-		}
-		assertThat(output).containsOnlyOnce("with the same token share one")
-			.contains(Clerk.class.getName() + ", so a change to its fields [tenant]");
+	void tokenIsCachedUntilTheClockSkewHasPassed() {
+		this.threads.advanceTimeBy(LIFE.plusSeconds(30));
+		verify(token(1)).block();
+		assertThat(this.verifier.known(token(1), null)).isNotNull();
+		this.threads.advanceTimeBy(Duration.ofSeconds(30));
+		assertThat(this.verifier.known(token(1), null)).isNull();
+	}
+
+	@Test
+	void outageDoesNotExtendTheVerdictOfTheApplication() {
+		this.verifier = create(true);
+		BearerToken endless = BearerToken.of(ENDLESS);
+		verify(endless).block();
+		this.threads.advanceTimeBy(Duration.ofHours(1));
+		this.failure = new JwtException("The issuer is away", new KeySourceException("No keys"));
+		assertThat(refusal(endless)).isEqualTo(RpcStatus.UNAVAILABLE);
 	}
 
 	@Test
@@ -164,7 +173,7 @@ class TokenCallersTests {
 	@Test
 	void whenATokenHasExpiredThenItIsForgottenWithoutAnother() {
 		WeakReference<KnownCaller> known = new WeakReference<>(verify(token(1)).block());
-		this.threads.advanceTimeBy(LIFE.plusMinutes(2));
+		this.threads.advanceTimeBy(LIFE.plusMinutes(3));
 		Awaitility.await().until(() -> {
 			System.gc();
 			return known.get() == null;
@@ -274,20 +283,6 @@ class TokenCallersTests {
 		this.threads.advanceTimeBy(this.answersAfter);
 		this.answersAfter = Duration.ZERO;
 		StepVerifier.create(verify(token(19))).expectNextCount(1).verifyComplete();
-	}
-
-	record Customer(String name) {
-
-	}
-
-	static class Clerk extends User {
-
-		String tenant;
-
-		Clerk() {
-			super("ada", "", List.of());
-		}
-
 	}
 
 }

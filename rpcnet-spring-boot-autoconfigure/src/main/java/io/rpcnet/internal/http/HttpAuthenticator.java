@@ -27,6 +27,10 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 		return this.gate != null && this.gate.verifiesTokens();
 	}
 
+	boolean hasIssuer() {
+		return this.gate != null && this.gate.hasIssuer();
+	}
+
 	/** Return the caller that a filter chain has authenticated, or none. */
 	Mono<Caller> ofFilterChain(HttpExchange exchange) {
 		FilterChainCallers callers = this.chain;
@@ -49,23 +53,21 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 	/**
 	 * Apply {@link #requireProof} to an opaque token, whose binding only its issuer can
 	 * report. {@link #requireToken} includes this check.
-	 * @param user the caller that a filter chain has authenticated, or null
-	 * @return null without such a token. Otherwise, whether the token is valid, or an
-	 * {@link RpcException} if it needs a proof or cannot be verified now
+	 * @param user the caller that a filter chain has authenticated
+	 * @return the user, or an {@link RpcException} if the token needs a proof or cannot
+	 * be verified now
 	 */
-	@Nullable Mono<Boolean> introspect(RequestHead head, @Nullable Caller user) {
+	Mono<Caller> requireOpaqueProof(RequestHead head, Caller user) {
 		BearerToken token = unproven(head, user);
-		if (token == null || this.gate == null || !this.gate.introspects(token)) {
-			return null;
-		}
-		// Unlike this class, the filter chain has introspected the token with its request
-		if (user != null && Authentications.hasUnboundToken(user.principal(), token)) {
-			return null;
+		// Unlike this class, a filter chain introspects a token with its request
+		if (token == null || this.gate == null || !this.gate.introspects(token)
+				|| Authentications.hasUnboundToken(user.principal(), token)) {
+			return Mono.just(user);
 		}
 		return this.gate.authenticate(token)
-			.hasElement()
-			.onErrorReturn((thrown) -> thrown instanceof RpcException failure && TokenFailures.rejectsToken(failure)
-					&& !DpopTokens.lacksProof(failure), false);
+			.onErrorComplete((thrown) -> thrown instanceof RpcException failure && TokenFailures.rejectsToken(failure)
+					&& !DpopTokens.lacksProof(failure))
+			.thenReturn(user);
 	}
 
 	/** Return the token that a request uses without a proof, or null. */
@@ -78,11 +80,10 @@ public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCa
 
 	/** Return the authenticated caller, or an {@link RpcException}. */
 	Mono<Caller> require(HttpExchange exchange) {
-		return ofFilterChain(exchange).switchIfEmpty(Mono.defer(() -> requireToken(exchange))).flatMap((caller) -> {
-			requireProof(exchange.head(), caller);
-			Mono<Boolean> valid = introspect(exchange.head(), caller);
-			return (valid != null) ? valid.thenReturn(caller) : Mono.just(caller);
-		});
+		return ofFilterChain(exchange).flatMap((user) -> {
+			requireProof(exchange.head(), user);
+			return requireOpaqueProof(exchange.head(), user);
+		}).switchIfEmpty(Mono.defer(() -> requireToken(exchange)));
 	}
 
 	/** Return the caller that the bearer token identifies, or an {@link RpcException}. */

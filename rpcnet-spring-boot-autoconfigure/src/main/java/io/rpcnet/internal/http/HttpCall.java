@@ -102,26 +102,18 @@ final class HttpCall {
 		return user.singleOptional().flatMap((found) -> {
 			Caller known = found.orElse(null);
 			authenticator.requireProof(this.head, known);
-			if (accept(known) || anonymous) {
-				Mono<Boolean> valid = authenticator.introspect(this.head, known);
-				return (valid != null) ? valid.doOnNext(this::keepTokenIf) : Mono.empty();
+			if (known != null && accept(known)) {
+				return authenticator.requireOpaqueProof(this.head, known);
+			}
+			if (anonymous && (this.token == null || !authenticator.hasIssuer())) {
+				return Mono.empty();
 			}
 			return authenticator.requireToken(this.exchange).doOnNext(this::accept);
 		});
 	}
 
-	// A worker would introspect an invalid token again, within its limit for RPC calls
-	private void keepTokenIf(boolean valid) {
-		if (!valid) {
-			this.token = null;
-		}
-	}
-
 	/** Take a caller for that of the call. Return false if it cannot identify it. */
-	private boolean accept(@Nullable Caller known) {
-		if (known == null) {
-			return false;
-		}
+	private boolean accept(Caller known) {
 		if (this.forwarding == null) {
 			this.caller = known;
 			return true;

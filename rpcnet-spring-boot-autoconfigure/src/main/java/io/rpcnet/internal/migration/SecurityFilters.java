@@ -1,13 +1,18 @@
 package io.rpcnet.internal.migration;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
+
+import io.rpcnet.internal.migration.TokenFilter.Match;
+import io.rpcnet.internal.security.review.AccessReport.ChainTokenCheck;
 
 /**
  * Finds an application's security filter chains, and the filters that it has added to
@@ -21,24 +26,29 @@ record SecurityFilters(List<BeanOrigin> beans) {
 
 	private static final String REACTIVE = "org.springframework.security.web.server.SecurityWebFilterChain";
 
-	/** The filters of Spring Security that can verify bearer tokens. */
-	private static final Set<String> TOKEN_FILTERS = Set.of("BearerTokenAuthenticationFilter", "AuthenticationFilter",
-			"AuthenticationWebFilter");
-
 	/**
-	 * Name the chains and customizers that may have their own checks of tokens. No public
-	 * method returns the decoder or the authentication manager of a filter.
+	 * Report the chains and customizers that may have their own checks of tokens. A check
+	 * is certainly missing only if no other chain can be the one that RPC calls follow.
+	 * @param match compares a filter with RPC calls
 	 */
-	List<String> tokenChecks() {
-		return Stream.concat(ownChains().filter(SecurityFilters::mayCheckTokens), ownCustomizers())
-			.map(BeanOrigin::name)
-			.toList();
+	List<ChainTokenCheck> tokenChecks(Function<Object, Match> match) {
+		Map<BeanOrigin, List<Match>> chains = new LinkedHashMap<>();
+		ownChains().forEach((chain) -> chains.put(chain, matches(chain, match)));
+		boolean certain = chains.values().stream().flatMap(List::stream).allMatch(Match.IGNORED::equals);
+		List<ChainTokenCheck> checks = new ArrayList<>();
+		chains.forEach((chain, matches) -> {
+			if (!matches.stream().allMatch(Match.SAME::equals) || filters(chain).anyMatch(SecurityFilters::isAdded)) {
+				checks.add(new ChainTokenCheck(chain.name(), certain && !matches.isEmpty()));
+			}
+		});
+		ownCustomizers().forEach((customizer) -> checks.add(new ChainTokenCheck(customizer.name(), false)));
+		return checks;
 	}
 
 	// The filters of a lazy or scoped chain are unknown
-	private static boolean mayCheckTokens(BeanOrigin chain) {
-		return !chain.type().isInstance(chain.singleton()) || filters(chain)
-			.anyMatch((filter) -> isAdded(filter) || TOKEN_FILTERS.contains(filter.getClass().getSimpleName()));
+	private static List<Match> matches(BeanOrigin chain, Function<Object, Match> match) {
+		return !chain.type().isInstance(chain.singleton()) ? List.of(Match.UNKNOWN)
+				: filters(chain).filter(TokenFilter::isOne).map(match).toList();
 	}
 
 	Stream<Difference> find() {

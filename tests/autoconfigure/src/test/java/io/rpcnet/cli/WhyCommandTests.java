@@ -332,7 +332,7 @@ class WhyCommandTests {
 	}
 
 	@Test
-	void invalidTokenIsNamedIfMethodSecurityRejectsItsAnonymousCaller() {
+	void invalidTokenIsNamed() {
 		assertExplained(() -> run("reader", "orders", "call", "why.Orders.guarded", "--token", "old"),
 				"why.Orders.guarded denies access on orders", "expired");
 	}

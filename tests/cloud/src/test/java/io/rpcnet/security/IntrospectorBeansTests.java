@@ -59,7 +59,7 @@ class IntrospectorBeansTests {
 	@Tag("slow")
 	@CsvSource({ "SERVLET,blocking", "REACTIVE,reactive" })
 	void handlerHasTheUserOfAController(WebApplicationType type, String kind) throws Exception {
-		try (BothWays application = new BothWays(type, Both.class, ALL, NO_JWTS)) {
+		try (BothWays application = new BothWays(type, Both.class, NO_JWTS)) {
 			assertThat(application.rpc("opaque")).containsOnly(kind + "-user", kind + "-role")
 				.isEqualTo(application.http("opaque"));
 		}
@@ -67,7 +67,7 @@ class IntrospectorBeansTests {
 
 	@Test
 	void workerPrefersItsOwnIntrospectorToThatOfBootAndStillAcceptsJwts() {
-		try (BothWays application = new BothWays(WebApplicationType.NONE, Reactive.class, PREFIX + "tokens=non-jwt",
+		try (BothWays application = new BothWays(WebApplicationType.NONE, Reactive.class,
 				BOOT + "opaquetoken.introspection-uri=unused:issuer", BOOT + "opaquetoken.client-id=shop",
 				BOOT + "opaquetoken.client-secret=test")) {
 			assertThat(application.rpc("opaque")).containsOnly("reactive-user", "reactive-role");
@@ -77,8 +77,8 @@ class IntrospectorBeansTests {
 
 	@Test
 	@Tag("slow")
-	void byDefaultNoTokenIsIntrospected() {
-		try (BothWays application = new BothWays(WebApplicationType.NONE, Both.class)) {
+	void introspectionCanBeTurnedOff() {
+		try (BothWays application = new BothWays(WebApplicationType.NONE, Both.class, PREFIX + "tokens=none")) {
 			assertThat(application.rpc("opaque")).containsOnly("refused");
 		}
 	}
@@ -90,6 +90,17 @@ class IntrospectorBeansTests {
 			.isInstanceOfSatisfying(FailureAnalyzedException.class,
 					(failure) -> assertThat(failure.analysis().getAction())
 						.contains("starter-security-oauth2-resource-server", "opaquetoken.introspection-uri")));
+	}
+
+	@Test
+	void whenIntrospectorsAreAmbiguousThenNamesTheProperty() {
+		this.contextRunner.withBean("first", OpaqueTokenIntrospector.class, new Both()::introspector)
+			.withBean("second", OpaqueTokenIntrospector.class, new Both()::introspector)
+			.run((context) -> assertThatException().isThrownBy(() -> context.getBean(CallGate.class))
+				.havingRootCause()
+				.isInstanceOfSatisfying(FailureAnalyzedException.class,
+						(failure) -> assertThat(failure.analysis().getAction())
+							.contains(PREFIX + "tokens' to 'none'")));
 	}
 
 	@ParameterizedTest

@@ -86,7 +86,7 @@ class OpaqueTokenTests {
 		nodes.properties(issuer.properties())
 			.properties("rpcnet.dev.enabled=true", "rpcnet.dev.directory=" + certificates, "rpcnet.client.timeout=1m",
 					"rpcnet.client.wait-for-worker=1m", "rpcnet.security.default-rule=permit",
-					"rpcnet.security.introspection.tokens=all", "rpcnet.security.introspection.cache-time=500ms");
+					"rpcnet.security.dpop-without-proof=rpc-only", "rpcnet.security.introspection.cache-time=500ms");
 		ConfigurableApplicationContext worker = nodes.start(DeskService.class, "--rpcnet.node.label=worker");
 		director = nodes.start(Director.class, (builder) -> builder.web(WebApplicationType.SERVLET),
 				NodesExtension.seed(worker), "--rpcnet.node.role=director",
@@ -171,14 +171,14 @@ class OpaqueTokenTests {
 	}
 
 	@Test
-	void openMethodAcceptsAnInvalidToken() {
-		assertThat(as("unknown", desk::hours)).isEqualTo("open");
-		assertThat(as("unknown", kiosk::hours)).isEqualTo("open");
-		assertThat(post("Desk", "hours", "unknown")).isEqualTo(200);
+	void openMethodRejectsAnInvalidToken() {
+		assertThat(as("unknown", desk::hours)).isEqualTo("UNAUTHENTICATED");
+		assertThat(as("unknown", kiosk::hours)).isEqualTo("UNAUTHENTICATED");
+		assertThat(post("Desk", "hours", "unknown")).isEqualTo(401);
 	}
 
 	@Test
-	void dpopTokenWithoutProofIsAcceptedOnlyOverRpc() {
+	void dpopTokenWithoutProofCanBeAcceptedOnlyOverRpc() {
 		String token = issuer.issue("read+bound");
 		assertThat(overRpc(token)).containsOnly("ada");
 		assertThat(overHttp(token)).containsOnly(401);

@@ -70,6 +70,12 @@ interface PermissionBehaviour extends Fixture {
 				RpcStatus.UNAUTHENTICATED);
 	}
 
+	@Test
+	default void invalidTokenIsRejectedByAnOpenMethod() {
+		assertThat(failureOfReactive(shop().inspect().contextWrite(withToken("not-a-token"))).status())
+			.isEqualTo(RpcStatus.UNAUTHENTICATED);
+	}
+
 	// An RSocket caller without a token still has its certificate
 	@Test
 	default void callerWithoutTokenGetsNoPermissionsFromAnyNode() {

@@ -207,11 +207,11 @@ class CallIdentityTests {
 	}
 
 	@Test
-	void boundTokenWithoutProofIsAcceptedOnlyOverRpc() {
+	void boundTokenWithoutProofIsRejectedWithTheValueThatRelayNeeds() {
 		String token = Tokens.bound("ada", Kind.CUSTOM, "A".repeat(43));
 		assertThat(post(plain, "/rpc/identity.Orders/v1/blocking", signalled(), "Authorization", "Bearer " + token)
 			.statusCode()).isEqualTo(401);
-		assertThat(order(plain, "blocking", token)).isEqualTo("paid");
+		assertThat(order(plain, "blocking", token)).contains("'rpcnet.security.dpop-without-proof' to 'rpc-only'");
 	}
 
 	@Test

@@ -106,7 +106,8 @@ class DpopTokenTests {
 	@Test
 	@Tag("slow")
 	void tokenWhoseProofSpringSecurityHasVerifiedIsAcceptedAndRelayed() throws Exception {
-		ConfigurableApplicationContext director = start(ResourceServer.class);
+		ConfigurableApplicationContext director = start(ResourceServer.class,
+				"rpcnet.security.dpop-without-proof=rpc-only");
 		for (String contract : CONTRACTS) {
 			assertThat(post(director, contract, "DPoP " + this.token, proof(Requests.uri(director, path(contract)))))
 				.isEqualTo(200);
@@ -115,13 +116,13 @@ class DpopTokenTests {
 	}
 
 	@Test
-	void byDefaultTokenWithoutProofIsAcceptedOnlyOverRpc() {
-		assertOutcomes(start(Application.class, "rpcnet.http.anonymous=dpop.Remote"), 401, "ada");
+	void byDefaultTokenWithoutProofIsRejected() {
+		assertOutcomes(start(Application.class, "rpcnet.http.anonymous=dpop.Remote"), 401, "UNAUTHENTICATED");
 	}
 
 	@ParameterizedTest
 	@Tag("slow")
-	@CsvSource({ "accept,200,ada", "reject,401,UNAUTHENTICATED", "rpc-only,401,ada" })
+	@CsvSource({ "accept,200,ada", "rpc-only,401,ada" })
 	void propertyDecidesEverywhere(String value, int status, String overRpc) {
 		assertOutcomes(start(Application.class, "rpcnet.security.dpop-without-proof=" + value), status, overRpc);
 	}

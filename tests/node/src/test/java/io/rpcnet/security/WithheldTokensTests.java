@@ -267,11 +267,11 @@ class WithheldTokensTests {
 	}
 
 	@Test
-	void whenTokenIsInvalidThenOnlyOpenMethodsCanBeCalled() {
+	void whenTokenIsInvalidThenNoMethodCanBeCalled() {
 		Context invalid = at("shop", issuer.token((claims) -> claims.audience("other")));
 		assertOpenIsRejected(invalid, RpcStatus.UNAUTHENTICATED, "The token is not accepted: The aud claim");
-		vault("till").peek().contextWrite(invalid).block(SOON);
-		assertThat(calls).containsExactly("shop: peek by anonymous");
+		assertRejected(() -> vault("till").peek().contextWrite(invalid).block(SOON), RpcStatus.UNAUTHENTICATED,
+				"send a valid token, or none");
 	}
 
 	@Test

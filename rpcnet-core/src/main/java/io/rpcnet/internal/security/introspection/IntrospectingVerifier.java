@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
@@ -40,6 +41,8 @@ final class IntrospectingVerifier implements TokenVerifier {
 	private final long cacheMillis;
 
 	private final LongSupplier clock;
+
+	private final SharedPrincipals principals = new SharedPrincipals();
 
 	private final Map<Purpose, IntrospectionLimit> limits = new EnumMap<>(Purpose.class);
 
@@ -87,12 +90,19 @@ final class IntrospectingVerifier implements TokenVerifier {
 		long recheckAt = this.clock.getAsLong() + this.cacheMillis;
 		try {
 			Introspector.Introspected found = this.introspector.authenticate(token);
-			return new Result(VerifiedToken.of(found.user(), this.authorityPrefix), found.attributes(), Map.of(),
-					found.expiresAt(), recheckAt);
+			this.principals.check(found.principal());
+			return new Result(VerifiedToken.of(found.user(), this.authorityPrefix), found.principal().getAttributes(),
+					Map.of(), found.expiresAt(), recheckAt,
+					this.introspector.hasConverterBean() ? conversion(token, found.principal()) : null);
 		}
 		catch (RpcException ex) {
 			throw remember(token, ex);
 		}
+	}
+
+	private CallCheck conversion(BearerToken token, OAuth2AuthenticatedPrincipal principal) {
+		return (certificate, threads) -> threads
+			.run(() -> Mono.just(VerifiedToken.of(this.introspector.convert(token, principal), this.authorityPrefix)));
 	}
 
 	private RpcException timedOut(BearerToken token) {

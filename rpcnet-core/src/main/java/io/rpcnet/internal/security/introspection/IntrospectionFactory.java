@@ -1,6 +1,7 @@
 package io.rpcnet.internal.security.introspection;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -43,6 +44,21 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 	private static final String TOKENS = SecurityKeys.INTROSPECTION + ".tokens";
 
 	/**
+	 * Return the properties with a value for {@code tokens}. By default, an introspector
+	 * gets all tokens that no JWT decoder gets.
+	 * @param decodesJwts returns whether the application has a JWT decoder or issuer
+	 */
+	public static SecurityProperties.Introspection withDefaults(SecurityProperties.Introspection properties,
+			ApplicationBeans beans, BooleanSupplier decodesJwts) {
+		if (properties.tokens() != null) {
+			return properties;
+		}
+		IntrospectedTokens tokens = !beans.hasIntrospector() ? IntrospectedTokens.NONE
+				: decodesJwts.getAsBoolean() ? IntrospectedTokens.NON_JWT : IntrospectedTokens.ALL;
+		return new SecurityProperties.Introspection(tokens, properties.cacheTime(), properties.maxFailuresPerSecond());
+	}
+
+	/**
 	 * Create the verifier.
 	 * @param http how the HTTP endpoints treat tokens, or null without a web server
 	 * @param jwts creates the verifier of JWTs, or returns null if none is configured
@@ -57,13 +73,23 @@ public record IntrospectionFactory(ConfigurableListableBeanFactory beans, Securi
 			warnOfMissingTimeout();
 		}
 		Introspector introspector = reactive
-				? Introspector.reactive(this.beans.getBean(ReactiveOpaqueTokenIntrospector.class),
+				? Introspector.reactive(unique(ReactiveOpaqueTokenIntrospector.class),
 						this.beans.getBeanProvider(ReactiveOpaqueTokenAuthenticationConverter.class).getIfAvailable())
-				: Introspector.blocking(this.beans.getBean(OpaqueTokenIntrospector.class),
+				: Introspector.blocking(unique(OpaqueTokenIntrospector.class),
 						this.beans.getBeanProvider(OpaqueTokenAuthenticationConverter.class).getIfAvailable());
 		TokenVerifier decoder = (this.properties.tokens() == IntrospectedTokens.NON_JWT) ? require(jwts.get()) : null;
 		return new IntrospectingVerifier(introspector, decoder, this.properties, this.jwtProperties.authorityPrefix(),
 				RpcThreads.of(this.beans.getBeanClassLoader()).numbered("rpcnet-introspection-"), clock);
+	}
+
+	private <T> T unique(Class<T> type) {
+		T introspector = this.beans.getBeanProvider(type).getIfUnique();
+		if (introspector == null) {
+			throw new FailureAnalyzedException(
+					"RPC calls need one %s, but the application has several.".formatted(type.getSimpleName()),
+					"Mark the bean for RPC calls with @Primary, or set '%s' to 'none'.".formatted(TOKENS));
+		}
+		return introspector;
 	}
 
 	private void validate() {

@@ -2,11 +2,11 @@ package io.rpcnet.internal.security.introspection;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.ProviderManager;
@@ -33,9 +33,11 @@ import io.rpcnet.internal.wire.BearerToken;
  *
  * @param principals returns the principal of a token
  * @param converter creates the authentication of a token and its principal
+ * @param hasConverterBean whether the converter is the application's own
  */
 record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> principals,
-		BiFunction<String, OAuth2AuthenticatedPrincipal, Optional<Authentication>> converter) {
+		BiFunction<String, OAuth2AuthenticatedPrincipal, Optional<Authentication>> converter,
+		boolean hasConverterBean) {
 
 	/** How long a call waits for an introspection. */
 	static final Duration TIMEOUT = Duration.ofSeconds(5);
@@ -49,7 +51,7 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 			}
 			// The manager erases credentials, such as the password of the principal
 			return Optional.of(new ProviderManager(provider).authenticate(new BearerTokenAuthenticationToken(token)));
-		});
+		}, converter != null);
 	}
 
 	static Introspector reactive(ReactiveOpaqueTokenIntrospector introspector,
@@ -62,7 +64,7 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 						manager.setAuthenticationConverter(converter);
 					}
 					return manager.authenticate(new BearerTokenAuthenticationToken(token)).blockOptional(TIMEOUT);
-				});
+				}, converter != null);
 	}
 
 	/**
@@ -70,13 +72,22 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 	 * @throws RpcException if the token is not valid, or cannot be verified now
 	 */
 	Introspected authenticate(BearerToken token) {
+		OAuth2AuthenticatedPrincipal principal = require(token, () -> this.principals.apply(token.reveal()));
+		return new Introspected(convert(token, principal), principal);
+	}
+
+	/**
+	 * Create the authentication of an introspected token.
+	 * @throws RpcException if the converter rejects its user, or fails
+	 */
+	Authentication convert(BearerToken token, OAuth2AuthenticatedPrincipal principal) {
+		return require(token,
+				() -> this.converter.apply(token.reveal(), principal).filter(Authentication::isAuthenticated));
+	}
+
+	private static <T> T require(BearerToken token, Supplier<Optional<T>> step) {
 		try {
-			String text = token.reveal();
-			OAuth2AuthenticatedPrincipal principal = this.principals.apply(text).orElseThrow(TokenFailures::inactive);
-			Authentication user = this.converter.apply(text, principal)
-				.filter(Authentication::isAuthenticated)
-				.orElseThrow(TokenFailures::inactive);
-			return new Introspected(user, principal.getAttributes());
+			return step.get().orElseThrow(TokenFailures::inactive);
 		}
 		catch (BadOpaqueTokenException ex) {
 			throw TokenFailures.inactive();
@@ -90,16 +101,16 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 	 * A valid token.
 	 *
 	 * @param user the result of the converter
-	 * @param attributes the result of the introspector, which the converter may have
+	 * @param principal the result of the introspector, which the converter may have
 	 * dropped
 	 */
-	record Introspected(Authentication user, Map<String, Object> attributes) {
+	record Introspected(Authentication user, OAuth2AuthenticatedPrincipal principal) {
 
 		private static final Instant LATEST = Instant.ofEpochMilli(Long.MAX_VALUE);
 
 		/** Return when the token expires, or null if it does not. */
 		@Nullable Instant expiresAt() {
-			Object time = this.attributes.get("exp");
+			Object time = this.principal.getAttributes().get("exp");
 			if (time instanceof Number seconds) {
 				return Instant.ofEpochMilli(TimeUnit.SECONDS.toMillis(seconds.longValue()));
 			}

@@ -26,11 +26,10 @@ import io.rpcnet.security.SecurityProperties;
  * @param certificates returns the certificates of this node
  * @param httpTokenChecks names the beans with which the security filter chains may verify
  * tokens in their own way; null if the application has no chain
- * @param opaqueTokens whether a chain can verify opaque tokens
  */
 public record AccessReport(SecurityProperties settings, AccessRules rules, Supplier<@Nullable String> issuer,
 		Supplier<List<ChainCertificate>> certificates, MethodSecurity methodSecurity,
-		@Nullable Supplier<List<String>> httpTokenChecks, boolean opaqueTokens) implements SmartInitializingSingleton {
+		@Nullable Supplier<List<ChainTokenCheck>> httpTokenChecks) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(AccessReport.class);
 
@@ -48,7 +47,7 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		// intention
 		String configured = TokenDecoders.DEVELOPMENT.equals(accepted) ? null : accepted;
 		// A node without services also verifies tokens, as a director or for operators
-		warnOfHttpTokenChecks(configured);
+		reportHttpTokenChecks(configured);
 		if (methods == 0) {
 			return;
 		}
@@ -69,7 +68,6 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 			StartupWarning.RULES_NOT_ENFORCED.report(logger,
 					"Access rules are not enforced, because 'rpcnet.security.enforce' is false");
 		}
-		warnOfOpaqueTokens(configured);
 		warnOfSharedNames();
 		List<String> uncallable = this.methodSecurity.findUncallable(services);
 		if (!uncallable.isEmpty()) {
@@ -81,16 +79,23 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 	}
 
-	private void warnOfHttpTokenChecks(@Nullable String tokens) {
+	private void reportHttpTokenChecks(@Nullable String tokens) {
 		if (this.httpTokenChecks == null || tokens == null) {
 			return;
 		}
-		for (String bean : this.httpTokenChecks.get()) {
-			StartupWarning.UNVERIFIED_TOKENS.reportFor(bean, logger,
+		for (ChainTokenCheck check : this.httpTokenChecks.get()) {
+			if (check.certain()) {
+				StartupWarning.UNVERIFIED_TOKENS.failFor(check.bean(),
+						"RPC calls accept tokens from {} without the application's own checks, because these are set only in the filter chain '{}'. "
+								+ "Declare its decoder, introspector or converter as a bean",
+						tokens, check.bean());
+				continue;
+			}
+			StartupWarning.UNVERIFIED_TOKENS.reportFor(check.bean(), logger,
 					"RPC calls accept tokens from {}, and may accept one that HTTP rejects: a decoder, 'jwkSetUri', introspector, converter, "
-							+ "authentication manager or filter that is set only in '{}' does not apply to them, and cannot be checked. "
+							+ "authentication manager or filter that is set only in '{}' does not apply to them. "
 							+ "Move any such checks into a decoder, introspector or converter bean, and then ignore this warning",
-					tokens, bean);
+					tokens, check.bean());
 		}
 	}
 
@@ -98,14 +103,6 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		int names = this.settings.identities().size();
 		return ((tokens != null) ? "tokens from %s and certificates".formatted(tokens) : "certificates")
 				+ ((names > 0) ? " (%d in '%s')".formatted(names, SecurityKeys.IDENTITIES) : "");
-	}
-
-	private void warnOfOpaqueTokens(@Nullable String tokens) {
-		if (tokens == null && this.opaqueTokens) {
-			StartupWarning.UNVERIFIED_TOKENS.report(logger,
-					"The application accepts opaque tokens over HTTP, but RPC calls do not introspect them, so a relayed token identifies no user. Set '{}.tokens' to 'all'",
-					SecurityKeys.INTROSPECTION);
-		}
 	}
 
 	// Wildcards are left out: they are meant for several certificates
@@ -130,6 +127,16 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 	private Stream<String> privilegedNames() {
 		Map<String, List<String>> identities = this.settings.identities();
 		return identities.keySet().stream().filter((name) -> !List.of("rpcnet:read").equals(identities.get(name)));
+	}
+
+	/**
+	 * A bean with which HTTP requests may verify tokens in their own way.
+	 *
+	 * @param bean the name of a filter chain or of its customizer
+	 * @param certain whether it runs code of the application that RPC calls skip
+	 */
+	public record ChainTokenCheck(String bean, boolean certain) {
+
 	}
 
 }

@@ -1,9 +1,14 @@
 package io.rpcnet.internal.migration;
 
+import java.util.List;
+
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -13,6 +18,10 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.JwtValidators;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder;
+import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationConverter;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.access.intercept.AuthorizationFilter;
 import org.springframework.security.web.server.SecurityWebFilterChain;
@@ -22,6 +31,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
  * Tests for {@link HttpTokenChecks} in applications that export no controller.
@@ -31,6 +41,8 @@ class HttpTokenChecksTests {
 
 	private static final String KEYS = "--spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://127.0.0.1:1/keys";
 
+	private static final String OTHER = "http://127.0.0.1:1/other";
+
 	private static final String ID = "[unverified-tokens:";
 
 	@RegisterExtension
@@ -39,9 +51,51 @@ class HttpTokenChecksTests {
 		.properties("rpcnet.security.default-rule=authenticated");
 
 	@Test
-	void eachChainThatMayCheckTokensIsReported(CapturedOutput output) {
-		this.nodes.start(Shop.class, (builder) -> builder.sources(Servlet.class), KEYS);
-		assertThat(output).contains(ID + "decoding]", ID + "filtering]").doesNotContain(ID + "form]");
+	void checksThatOnlyTheChainHasPreventStartup() {
+		assertThatException()
+			.isThrownBy(() -> this.nodes.start(Shop.class, (builder) -> builder.sources(Servlet.class), KEYS))
+			.havingRootCause()
+			.withMessageContainingAll(ID + "decoding]", "as a bean")
+			.withMessageNotContaining(ID + "filtering]");
+	}
+
+	@Test
+	void whenOneChainUsesTheBeansThenOtherChecksAreOnlyReported(CapturedOutput output) {
+		this.nodes.start(Shop.class, (builder) -> builder.sources(Servlet.class, Defaults.class), KEYS);
+		assertThat(output).contains(ID + "decoding]", ID + "filtering]", ID + "mapping]")
+			.doesNotContain(ID + "form]", ID + "defaults]");
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@CsvSource({ "SERVLET,converter", "SERVLET,validator", "SERVLET,introspector", "REACTIVE,converter",
+			"REACTIVE,validator", "REACTIVE,introspector" })
+	void codeInAnyPartOfTheChainPreventsStartup(WebApplicationType type, String part) {
+		assertThatException().isThrownBy(() -> start(type, part))
+			.havingRootCause()
+			.withMessageContaining(ID + "chain]");
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@CsvSource({ "SERVLET,defaults,false", "SERVLET,opaque,false", "SERVLET,keys,true", "REACTIVE,defaults,false",
+			"REACTIVE,opaque,false", "REACTIVE,keys,true" })
+	void chainWithoutCodeOfItsOwnStarts(WebApplicationType type, String part, boolean warns, CapturedOutput output) {
+		start(type, part);
+		assertThat(output.getAll().contains(ID + "chain]")).isEqualTo(warns);
+	}
+
+	private void start(WebApplicationType type, String part) {
+		String opaque = "--spring.security.oauth2.resourceserver.opaquetoken.";
+		this.nodes.start(Shop.class,
+				(builder) -> builder.web(type)
+					.sources((type == WebApplicationType.SERVLET) ? ServletPart.class : ReactivePart.class),
+				KEYS, "--part=" + part, opaque + "introspection-uri=" + (part.equals("opaque") ? OTHER : "false"),
+				opaque + "client-id=shop", opaque + "client-secret=test");
+	}
+
+	private static <T> T reject(Object token) {
+		throw new BadJwtException("Locked");
 	}
 
 	@Test
@@ -111,12 +165,75 @@ class HttpTokenChecksTests {
 
 	}
 
+	static class Defaults {
+
+		@Bean
+		SecurityFilterChain defaults(HttpSecurity http) {
+			return http.securityMatcher("/shop/**")
+				.oauth2ResourceServer((server) -> server.jwt(Customizer.withDefaults()))
+				.build();
+		}
+
+		@Bean
+		SecurityFilterChain mapping(HttpSecurity http) {
+			JwtAuthenticationConverter converter = new JwtAuthenticationConverter();
+			converter.setPrincipalClaimName("email");
+			return http.securityMatcher("/mail/**")
+				.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.jwtAuthenticationConverter(converter)))
+				.build();
+		}
+
+	}
+
+	static class ServletPart {
+
+		@Bean
+		SecurityFilterChain chain(HttpSecurity http, @Value("${part}") String part) {
+			NimbusJwtDecoder decoder = NimbusJwtDecoder.withJwkSetUri(OTHER).build();
+			decoder.setJwtValidator(JwtValidators.createDefaultWithValidators(List.of(HttpTokenChecksTests::reject)));
+			return http.oauth2ResourceServer((server) -> {
+				switch (part) {
+					case "converter" ->
+						server.jwt((jwt) -> jwt.jwtAuthenticationConverter(HttpTokenChecksTests::reject));
+					case "validator" -> server.jwt((jwt) -> jwt.decoder(decoder));
+					case "keys" -> server.jwt((jwt) -> jwt.jwkSetUri(OTHER));
+					case "introspector" ->
+						server.opaqueToken((token) -> token.introspector(HttpTokenChecksTests::reject));
+					case "opaque" -> server.opaqueToken(Customizer.withDefaults());
+					default -> server.jwt(Customizer.withDefaults());
+				}
+			}).build();
+		}
+
+	}
+
+	static class ReactivePart {
+
+		@Bean
+		SecurityWebFilterChain chain(ServerHttpSecurity http, @Value("${part}") String part) {
+			NimbusReactiveJwtDecoder decoder = NimbusReactiveJwtDecoder.withJwkSetUri(OTHER).build();
+			decoder.setJwtValidator(JwtValidators.createDefaultWithValidators(List.of(HttpTokenChecksTests::reject)));
+			return http.oauth2ResourceServer((server) -> {
+				switch (part) {
+					case "converter" ->
+						server.jwt((jwt) -> jwt.jwtAuthenticationConverter(HttpTokenChecksTests::reject));
+					case "validator" -> server.jwt((jwt) -> jwt.jwtDecoder(decoder));
+					case "keys" -> server.jwt((jwt) -> jwt.jwkSetUri(OTHER));
+					case "introspector" ->
+						server.opaqueToken((token) -> token.introspector(HttpTokenChecksTests::reject));
+					case "opaque" -> server.opaqueToken(Customizer.withDefaults());
+					default -> server.jwt(Customizer.withDefaults());
+				}
+			}).build();
+		}
+
+	}
+
 	static class Reactive {
 
 		@Bean
 		SecurityWebFilterChain chain(ServerHttpSecurity http) {
-			return http.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.jwkSetUri("http://127.0.0.1:1/other")))
-				.build();
+			return http.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.jwkSetUri(OTHER))).build();
 		}
 
 		@Bean

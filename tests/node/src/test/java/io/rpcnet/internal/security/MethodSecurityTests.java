@@ -9,10 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.expression.EvaluationException;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.config.annotation.method.configuration.EnableReactiveMethodSecurity;
@@ -47,6 +49,7 @@ class MethodSecurityTests {
 	@BeforeAll
 	static void start() {
 		issuer = new TestIssuer();
+		nodes.properties("rpcnet.security.default-rule=permit");
 		imperative = nodes.start(Imperative.class, issuer.settings());
 		reactive = nodes.start(Reactive.class, issuer.settings());
 	}
@@ -64,7 +67,17 @@ class MethodSecurityTests {
 			assertThat(call(caller, route, issuer.token("admin"), "1")).isEqualTo("1");
 			assertThat(call(caller, route, issuer.token("admin"), "2")).isEqualTo("PERMISSION_DENIED");
 			assertThat(call(caller, route, issuer.token("user"), "1")).isEqualTo("PERMISSION_DENIED");
-			assertThat(call(caller, route, null, "1")).isIn("PERMISSION_DENIED", "UNAUTHENTICATED");
+			assertThat(call(caller, route, null, "1")).isEqualTo("UNAUTHENTICATED");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anonymousCallerIsUnauthenticated(boolean isReactive) {
+		try (RawCaller caller = RawCaller.connect(isReactive ? reactive : imperative, null)) {
+			assertThat(caller.call("guarded.Guarded.own", issuer.token(), "\"alice\"")).isEqualTo("1");
+			assertThat(caller.call("guarded.Guarded.own", null, "\"alice\"")).isEqualTo("UNAUTHENTICATED");
+			assertThat(caller.call("guarded.Guarded.broken", null, "")).isEqualTo("INTERNAL");
 		}
 	}
 
@@ -103,6 +116,10 @@ class MethodSecurityTests {
 
 		CompletableFuture<Integer> future(int value);
 
+		Mono<Integer> own(String customer);
+
+		Mono<Integer> broken();
+
 	}
 
 	@RpcService
@@ -130,6 +147,17 @@ class MethodSecurityTests {
 		@PreAuthorize("hasAuthority('admin') and #value == 1")
 		public CompletableFuture<Integer> future(int value) {
 			return CompletableFuture.completedFuture(value);
+		}
+
+		@Override
+		@PreAuthorize("#customer == principal.subject")
+		public Mono<Integer> own(String customer) {
+			return Mono.just(1);
+		}
+
+		@Override
+		public Mono<Integer> broken() {
+			return Mono.error(new IllegalArgumentException(new EvaluationException("Of the handler")));
 		}
 
 	}

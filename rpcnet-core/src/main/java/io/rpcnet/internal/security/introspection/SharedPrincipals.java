@@ -1,4 +1,4 @@
-package io.rpcnet.internal.security;
+package io.rpcnet.internal.security.introspection;
 
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.util.ReflectionUtils;
@@ -14,8 +13,8 @@ import org.springframework.util.ReflectionUtils;
 import io.rpcnet.internal.contract.Contract;
 
 /**
- * Warns once of each mutable class of principals. Over HTTP, each request has a new
- * principal, but RPC calls share the one that is cached with their token. Thread-safe.
+ * Warns once of each mutable class that an introspector returns. RPC calls share that
+ * principal for the cache time of its token. Thread-safe.
  */
 final class SharedPrincipals {
 
@@ -23,8 +22,8 @@ final class SharedPrincipals {
 
 	private final Set<Class<?>> checked = ConcurrentHashMap.newKeySet();
 
-	void check(@Nullable Object principal) {
-		if (principal == null || !this.checked.add(principal.getClass())) {
+	void check(Object principal) {
+		if (!this.checked.add(principal.getClass())) {
 			return;
 		}
 		List<String> mutable = new ArrayList<>();
@@ -34,7 +33,7 @@ final class SharedPrincipals {
 		if (!mutable.isEmpty()) {
 			logger
 				.warn("All RPC calls with the same token share one {}, so a change to its fields {} reaches other calls. "
-						+ "Make these fields final, and keep the state of a call, such as its tenant, in an RpcCallLocal",
+						+ "Make these fields final, or create the principal in an OpaqueTokenAuthenticationConverter bean, which runs for each call",
 						principal.getClass().getName(), mutable);
 		}
 	}
