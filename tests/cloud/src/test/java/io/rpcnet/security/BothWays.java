@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -59,10 +60,15 @@ import io.rpcnet.transport.RpcServer;
  */
 final class BothWays implements AutoCloseable {
 
-	private static final String REFUSED = "refused";
+	/** Stands for the address of the issuer in a property. */
+	static final String ISSUER = "{issuer}";
+
+	static final String REFUSED = "refused";
 
 	/** The key of the issuer. Shared, because it takes a while to create. */
-	private static final RSAKey key = rsa("first");
+	static final RSAKey key = rsa("first");
+
+	private static final HttpClient client = HttpClient.newHttpClient();
 
 	private final HttpServer issuer;
 
@@ -72,11 +78,12 @@ final class BothWays implements AutoCloseable {
 
 	BothWays(WebApplicationType type, Class<?> application, String... settings) {
 		this.issuer = issuer();
+		String[] resolved = Stream.of(settings).map((one) -> one.replace(ISSUER, address())).toArray(String[]::new);
 		this.application = new SpringApplicationBuilder(application, Desk.class, DeskService.class).web(type)
 			.properties("server.port=0", "server.address=127.0.0.1", "rpcnet.server.port=0",
 					"rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
 					"rpcnet.cluster.enabled=false", "spring.security.oauth2.resourceserver.jwt.issuer-uri=" + address())
-			.properties(settings)
+			.properties(resolved)
 			.run();
 		this.caller = RSocketConnector.create()
 			.metadataMimeType(WellKnownMimeType.MESSAGE_RSOCKET_COMPOSITE_METADATA.getString())
@@ -124,12 +131,15 @@ final class BothWays implements AutoCloseable {
 	}
 
 	String token(RSAKey signer, Consumer<JWTClaimsSet.Builder> changed) {
+		return token(signer, new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(signer.getKeyID()).build(), changed);
+	}
+
+	String token(RSAKey signer, JWSHeader header, Consumer<JWTClaimsSet.Builder> changed) {
 		JWTClaimsSet.Builder claims = new JWTClaimsSet.Builder().issuer(address())
 			.subject("ada")
 			.expirationTime(Date.from(Instant.now().plusSeconds(3600)));
 		changed.accept(claims);
-		SignedJWT token = new SignedJWT(new JWSHeader.Builder(JWSAlgorithm.RS256).keyID(signer.getKeyID()).build(),
-				claims.build());
+		SignedJWT token = new SignedJWT(header, claims.build());
 		try {
 			token.sign(new RSASSASigner(signer));
 		}
@@ -158,20 +168,30 @@ final class BothWays implements AutoCloseable {
 		if (token != null) {
 			request.header("Authorization", "Bearer " + token);
 		}
-		return HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString());
+		return client.send(request.build(), BodyHandlers.ofString());
 	}
 
 	/**
 	 * Send a token over RPC. Return the same as for HTTP.
 	 */
 	Set<String> rpc(String token) {
+		return rpc("both.Desk.who", token);
+	}
+
+	/**
+	 * Call a method over RPC.
+	 * @param token the bearer token, or null for none
+	 */
+	Set<String> rpc(String route, String token) {
 		CompositeByteBuf metadata = ByteBufAllocator.DEFAULT.compositeBuffer();
 		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT,
 				WellKnownMimeType.MESSAGE_RSOCKET_ROUTING,
-				TaggingMetadataCodec.createTaggingContent(ByteBufAllocator.DEFAULT, List.of("both.Desk.who")));
-		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT,
-				WellKnownMimeType.MESSAGE_RSOCKET_AUTHENTICATION,
-				AuthMetadataCodec.encodeBearerMetadata(ByteBufAllocator.DEFAULT, token.toCharArray()));
+				TaggingMetadataCodec.createTaggingContent(ByteBufAllocator.DEFAULT, List.of(route)));
+		if (token != null) {
+			CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT,
+					WellKnownMimeType.MESSAGE_RSOCKET_AUTHENTICATION,
+					AuthMetadataCodec.encodeBearerMetadata(ByteBufAllocator.DEFAULT, token.toCharArray()));
+		}
 		return this.caller.requestResponse(DefaultPayload.create(Unpooled.EMPTY_BUFFER, metadata))
 			.map(Payload::getDataUtf8)
 			.onErrorResume((ex) -> String.valueOf(ex.getMessage()).contains("UNAUTHENTICATED"),
