@@ -4,6 +4,7 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -295,6 +296,23 @@ class IntrospectedCallersTests {
 				(token, principal) -> new TestingAuthenticationToken("" + conversions.incrementAndGet(), null, "user"));
 		assertThat(List.of(callAt(0, "ada"), callAt(0, "ada"))).containsExactly("1", "2");
 		assertThat(this.introspections).hasValue(1);
+	}
+
+	@Test
+	void eachCallGetsANewVoucherFromTheConverter() {
+		Iterator<String> names = List.of("first", "second").iterator();
+		convertWith((token, principal) -> {
+			if (!names.hasNext()) {
+				throw new DisabledException("Locked");
+			}
+			return new TestingAuthenticationToken(names.next(), null, "user");
+		});
+		VoucherSource vouchers = new TokenVouchers(this.callers, true);
+		assertThat(vouchers.get(BearerToken.of("ada")).block(SOON)).startsWith("name=first&");
+		assertThat(vouchers.now(BearerToken.of("ada"))).isNull();
+		assertThat(vouchers.get(BearerToken.of("ada")).block(SOON)).startsWith("name=second&");
+		assertThat(vouchers.get(BearerToken.of("ada")).block(SOON)).startsWith("status=UNAUTHENTICATED&")
+			.endsWith("&undecided=true");
 	}
 
 	@Test
