@@ -263,13 +263,13 @@ class ClientTokenTests {
 
 	@Test
 	@Tag("slow")
-	void tokenThatTheApplicationInTheMiddleRejectsIsRelayedAllTheSame() {
+	void tokenThatTheApplicationInTheMiddleRejectsIsNotRelayed() {
 		ConfigurableApplicationContext middle = start(RefusingMiddleApplication.class,
 				"--rpcnet.client.token.relay=true");
 		this.nodes.join("middle", middle, Map.of(), "token.Middle");
-		assertThat(
-				startClient("--rpcnet.client.token.value=" + token("shop")).getBean(Middle.class).ask().block(MINUTE))
-			.isEqualTo("shop");
+		Middle caller = startClient("--rpcnet.client.token.value=" + token("shop")).getBean(Middle.class);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> caller.ask().block(MINUTE))
+			.withMessageContaining("send a valid token, or none");
 	}
 
 	@Test
