@@ -22,7 +22,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * 'spiffe://example.com/director/*', or '*' for any certificate.
  * @param directors DNS names or SPIFFE IDs of the directors that are trusted to forward
  * the identity of a caller without a token. Development mode trusts all development
- * certificates.
+ * certificates. An attached worker also trusts a director whose host name it has
+ * verified.
  * @param contracts Access rules by contract name, including 'rpcnet.Catalog'. Each entry
  * supports 'permissions', which are all required, and 'methods', which sets 'permissions'
  * by method name. They replace '@RequiresPermission' at the same level. Case, dashes and

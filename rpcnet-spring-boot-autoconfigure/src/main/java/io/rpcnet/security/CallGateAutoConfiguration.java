@@ -154,7 +154,7 @@ public final class CallGateAutoConfiguration {
 				&& issuer(properties, application, new ApplicationBeans(beans), null) != null;
 		TokenGate gate = new TokenGate(verifier, hasIssuer, certificates, properties, !node.attachTo().isEmpty(),
 				rejected.orderedStream().toList());
-		if (!gate.acceptsAnyPermission(properties)) {
+		if (!gate.acceptsAnyPermission()) {
 			rules.requireReachable(rules.now(), certificates.granted());
 		}
 		if (verifier == null && node.attachTo().isEmpty()

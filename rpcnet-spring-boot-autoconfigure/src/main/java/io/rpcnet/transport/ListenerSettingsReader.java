@@ -25,6 +25,7 @@ import io.rpcnet.internal.settings.DevelopmentMode;
 import io.rpcnet.internal.settings.LocalPorts;
 import io.rpcnet.internal.settings.OneMachine;
 import io.rpcnet.internal.settings.PropertyChecks;
+import io.rpcnet.internal.tls.HostNameVerification;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.tls.TlsContexts;
 
@@ -67,7 +68,7 @@ final class ListenerSettingsReader {
 		AttachedSettingsReader.check(environment);
 		return new AttachedRpcServer.Settings(loops, AttachedSettingsReader.directors(node),
 				loops.areInMemory() ? null : AttachedSettingsReader.tls(environment, tlsContexts),
-				AttachedSettingsReader.verifiesHostNames(environment), limits(properties), PayloadCodecs.CBOR);
+				HostNameVerification.of(environment).isEnabled(), limits(properties), PayloadCodecs.CBOR);
 	}
 
 	private static @Nullable TlsContext tls(ServerProperties properties, EventLoops loops, TlsContexts tlsContexts) {

@@ -18,16 +18,22 @@ import org.jspecify.annotations.Nullable;
  * @param loop the connection's event loop
  * @param name the name under which its calls are counted, or null if it reports them
  * itself
+ * @param verifiedDirector whether this node has attached to the peer, and has verified
+ * that its certificate matches the configured host
  */
-public record RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop,
-		@Nullable Name name) {
+public record RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop, @Nullable Name name,
+		boolean verifiedDirector) {
 
 	public RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop) {
-		this(address, certificate, loop, null);
+		this(address, certificate, loop, null, false);
 	}
 
 	public RpcPeer named(@Nullable Name name) {
-		return new RpcPeer(this.address, this.certificate, this.loop, name);
+		return new RpcPeer(this.address, this.certificate, this.loop, name, this.verifiedDirector);
+	}
+
+	public RpcPeer asVerifiedDirector() {
+		return new RpcPeer(this.address, this.certificate, this.loop, this.name, true);
 	}
 
 	/**

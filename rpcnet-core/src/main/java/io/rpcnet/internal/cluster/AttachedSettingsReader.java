@@ -56,11 +56,4 @@ public final class AttachedSettingsReader {
 				BoundProperties.list("rpcnet.client.ssl.peer-identities", environment));
 	}
 
-	/**
-	 * Return whether the certificate of a director must match the configured host.
-	 */
-	public static boolean verifiesHostNames(Environment environment) {
-		return environment.getProperty("rpcnet.client.ssl.verify-host-names", Boolean.class, false);
-	}
-
 }

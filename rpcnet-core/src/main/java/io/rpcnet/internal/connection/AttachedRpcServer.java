@@ -112,9 +112,13 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 	public record Settings(EventLoops loops, List<HostAndPort> directors, @Nullable TlsContext tls,
 			boolean verifyHostNames, ListenerLimits limits, String dataMimeType) {
 
+		boolean verifiesHost() {
+			return this.tls != null && this.verifyHostNames;
+		}
+
 		NettyClientTransport transport(DirectorAddresses.Address director) {
 			return new NettyClientTransport(this.loops, director.resolved().host(), director.resolved().port(),
-					this.tls, this.verifyHostNames ? director.name() : null, this.limits.frames());
+					this.tls, verifiesHost() ? director.name() : null, this.limits.frames());
 		}
 
 	}

@@ -51,6 +51,8 @@ final class DirectorLink {
 
 	private final DirectorLinks links;
 
+	private final boolean hostVerified;
+
 	/** What the director has announced last, or null until it has confirmed. */
 	private volatile Attachment.@Nullable Confirmation confirmation;
 
@@ -61,10 +63,11 @@ final class DirectorLink {
 	private int unresponsiveChecks;
 
 	private DirectorLink(FrameConnection connection, ServerTransport.ConnectionAcceptor acceptor, DirectorLinks links,
-			byte[] description) {
+			boolean hostVerified, byte[] description) {
 		this.connection = connection;
 		this.acceptor = acceptor;
 		this.links = links;
+		this.hostVerified = hostVerified;
 		this.description = description;
 	}
 
@@ -75,7 +78,7 @@ final class DirectorLink {
 	 */
 	static DirectorLink open(FrameConnection connection, Attachment request, AttachedRpcServer.Settings settings,
 			ServerTransport.ConnectionAcceptor acceptor, DirectorLinks links) {
-		DirectorLink link = new DirectorLink(connection, acceptor, links, request.node());
+		DirectorLink link = new DirectorLink(connection, acceptor, links, settings.verifiesHost(), request.node());
 		connection.precede(new FirstFrame(link::isRejection));
 		connection.sendFrame(0,
 				SetupFrameCodec.encode(connection.alloc(), false, KEEPALIVE_MILLIS, LIFETIME_MILLIS,
@@ -97,7 +100,8 @@ final class DirectorLink {
 	private boolean isRejection(ChannelHandlerContext context, ByteBuf frame) {
 		Attachment.Confirmation response = Attachment.Confirmation.read(frame);
 		if (response != null) {
-			serve(response, ConnectionOpening.peer(context.channel()));
+			RpcPeer director = ConnectionOpening.peer(context.channel());
+			serve(response, this.hostVerified ? director.asVerifiedDirector() : director);
 			return false;
 		}
 		if (FrameHeaderCodec.frameType(frame) == FrameType.ERROR) {

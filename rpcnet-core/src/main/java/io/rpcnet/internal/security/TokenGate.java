@@ -91,12 +91,11 @@ public final class TokenGate implements CallGate {
 
 	/**
 	 * Return whether callers can have other permissions than those of certificates: from
-	 * tokens, or from the vouchers of a trusted director.
-	 * @param properties the properties, which name the trusted directors
+	 * tokens, or from the vouchers of a director.
 	 * @return false if only certificates grant permissions
 	 */
-	public boolean acceptsAnyPermission(SecurityProperties properties) {
-		return this.tokens != null || (this.attached && !properties.directors().isEmpty());
+	public boolean acceptsAnyPermission() {
+		return this.tokens != null || this.attached;
 	}
 
 	@Override
@@ -225,7 +224,8 @@ public final class TokenGate implements CallGate {
 
 		@Override
 		public boolean isOfDirector() {
-			return TokenGate.this.settings.certificates().isDirector(this.peer.certificate());
+			return this.peer.verifiedDirector()
+					|| TokenGate.this.settings.certificates().isDirector(this.peer.certificate());
 		}
 
 		private Caller certificateCaller() {

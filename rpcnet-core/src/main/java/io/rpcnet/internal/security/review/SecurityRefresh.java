@@ -58,7 +58,7 @@ public final class SecurityRefresh {
 			CertificateCallers certificates = CertificateCallers.of(read.properties(),
 					this.localIssuer.getIfAvailable());
 			if (gate != null) {
-				if (!gate.acceptsAnyPermission(read.properties())) {
+				if (!gate.acceptsAnyPermission()) {
 					this.rules.requireReachable(decisions, certificates.granted());
 				}
 				gate.use(certificates, read.properties());
