@@ -57,7 +57,7 @@ spring:
 rpcnet:
   director:
     forward: text.WordCount
-    # Attached workers get the name and permissions of a caller, never its token
+    # Without an issuer, a director that accepts attached workers must set this. They never get a token.
     withhold-tokens: true
 
 ---

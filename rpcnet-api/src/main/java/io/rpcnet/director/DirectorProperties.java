@@ -22,9 +22,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * identity to contract names, with '*' as a wildcard. Such a worker can read the data
  * that its callers send.
  * @param withholdTokens Whether attached workers receive only the caller's verified name
- * and permissions instead of the token. By default, tokens are relayed with a warning.
- * Set to false to suppress the warning. Calls to built-in contracts never carry a token
- * to an attached worker.
+ * and permissions instead of the token. Defaults to true, but a director with 'attach'
+ * that cannot verify tokens fails to start until this is set. Calls to built-in contracts
+ * never carry a token to an attached worker.
  * @param contracts Director properties by name of a forwarded contract. Each entry
  * supports 'peer-identities': DNS names or SPIFFE IDs, one of which a worker's
  * certificate must match. Case, dashes and dots in names are ignored.

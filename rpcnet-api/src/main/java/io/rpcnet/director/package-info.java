@@ -62,9 +62,12 @@
  * voucher, so the worker needs no issuer. The worker's {@code rpcnet.security.identities}
  * grants such a caller nothing, and its access rules, including {@code PreAuthorize}
  * annotations, see no other claims. If the director rejects the token, the call fails
- * with the director's reason. If the worker does not list the director in
- * {@code rpcnet.security.directors}, the {@code rpcnet} command lists the worker without
- * its metrics, and cannot drain it with a token.
+ * with the director's reason.
+ * <p>
+ * A worker ignores the voucher if it has neither verified the director's host name nor
+ * lists the director in {@code rpcnet.security.directors}. The call then fails, unless
+ * its method is open and the worker has no issuer. The {@code rpcnet} command lists such
+ * a worker without its metrics, and cannot drain it with a token.
  */
 @NullMarked
 package io.rpcnet.director;

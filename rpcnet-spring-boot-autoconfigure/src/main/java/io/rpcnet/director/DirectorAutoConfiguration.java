@@ -67,7 +67,7 @@ public final class DirectorAutoConfiguration {
 
 	@Bean
 	TokenWithholding rpcTokenWithholding(DirectorProperties properties, ObjectProvider<ServerRuntime> server) {
-		return new TokenWithholding(new DirectorPropertiesReader(properties).withholdTokens(),
+		return new TokenWithholding(properties.withholdTokens(), !properties.attach().isEmpty(),
 				() -> server.stream().findFirst().map(ServerRuntime::gate).orElse(null));
 	}
 

@@ -34,8 +34,6 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 
 	private static final String ATTACH = "rpcnet.director.attach";
 
-	private static final String WITHHOLD_TOKENS = "rpcnet.director.withhold-tokens";
-
 	private static final String MIN_WORKERS = "rpcnet.cluster.readiness.min-workers";
 
 	private static final String OVERFLOW = "rpcnet.director.overflow";
@@ -82,19 +80,6 @@ record DirectorPropertiesReader(DirectorProperties properties) {
 					MIN_WORKERS);
 		}
 		return this.properties.attach();
-	}
-
-	/** Return whether the tokens of all calls are withheld from attached workers. */
-	boolean withholdTokens() {
-		Boolean withhold = this.properties.withholdTokens();
-		if (withhold == null && !this.properties.attach().isEmpty()) {
-			StartupWarning.TOKENS_NOT_WITHHELD.report(logger,
-					"Attached workers receive the tokens of their callers, and can use them to call other services. "
-							+ "Set '{}' to true to send only each caller's name and permissions, or to false to relay tokens "
-							+ "without this warning",
-					WITHHOLD_TOKENS);
-		}
-		return Boolean.TRUE.equals(withhold);
 	}
 
 	/** Return the contracts whose calls may fail over, and the regions that take them. */

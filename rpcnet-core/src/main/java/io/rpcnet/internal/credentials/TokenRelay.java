@@ -25,7 +25,7 @@ import io.rpcnet.internal.wire.BearerToken;
 /**
  * Relays the token of the call or HTTP request that is being handled. If that has no
  * token, the new call is anonymous: otherwise its callers would get the permissions of
- * this application.
+ * this application. If a director has withheld the token, the new call fails.
  */
 public final class TokenRelay implements TokenSource {
 
@@ -46,7 +46,7 @@ public final class TokenRelay implements TokenSource {
 	/** The classes of authentications that a warning has named. */
 	private final Set<String> reported = ConcurrentHashMap.newKeySet();
 
-	private final Consumer<@Nullable Principal> lacking = this::warnOfUserWithoutToken;
+	private final Consumer<@Nullable Principal> lacking = this::checkUserWithoutToken;
 
 	/**
 	 * Create a relay.
@@ -115,13 +115,26 @@ public final class TokenRelay implements TokenSource {
 
 	private CallToken of(Caller caller) {
 		BearerToken token = caller.token();
+		if (caller.isTokenWithheld()) {
+			throw withheld();
+		}
 		if (caller.isUserWithoutToken()) {
-			warnOfUserWithoutToken(caller.principal());
+			checkUserWithoutToken(caller.principal());
 		}
 		return (token != null) ? CallToken.of(token) : CallToken.NOBODY;
 	}
 
-	private void warnOfUserWithoutToken(@Nullable Principal user) {
+	private IllegalStateException withheld() {
+		return new IllegalStateException(
+				("The call was not sent: '%s' is set, but the director has withheld the caller's token from this "
+						+ "attached worker. Set '%s' to false on the directors, or call without relay.")
+					.formatted(this.key, TokenWithholding.KEY));
+	}
+
+	private void checkUserWithoutToken(@Nullable Principal user) {
+		if (Authentications.isVouched(user)) {
+			throw withheld();
+		}
 		if (user != null && Authentications.isOfApplication(user) && this.reported.add(user.getClass().getName())) {
 			logger.warn("'{}' is set, but a call is anonymous, because the {} of its user holds no token. If {} has "
 					+ "created it, return a JwtAuthenticationToken instead, or use the Jwt as the principal. Spring "

@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.contract.Contract;
@@ -17,12 +18,16 @@ import io.rpcnet.internal.wire.BearerToken;
  */
 public final class TokenWithholding implements VoucherSource, SmartInitializingSingleton {
 
+	public static final String KEY = "rpcnet.director.withhold-tokens";
+
 	/**
 	 * For nodes that are not directors, and so have no attached workers.
 	 */
-	public static final TokenWithholding NONE = new TokenWithholding(false, () -> null);
+	public static final TokenWithholding NONE = new TokenWithholding(false, false, () -> null);
 
 	private final boolean allContracts;
+
+	private final boolean needsIssuer;
 
 	private final Supplier<@Nullable CallGate> gate;
 
@@ -30,12 +35,13 @@ public final class TokenWithholding implements VoucherSource, SmartInitializingS
 
 	/**
 	 * Create the policy of a director.
-	 * @param allContracts whether to withhold tokens from calls to the application's
-	 * contracts as well
+	 * @param configured the value of {@link #KEY}, or null if it is not set
+	 * @param attaches whether workers may attach
 	 * @param gate returns the gate that verifies tokens, or null if there is none
 	 */
-	public TokenWithholding(boolean allContracts, Supplier<@Nullable CallGate> gate) {
-		this.allContracts = allContracts;
+	public TokenWithholding(@Nullable Boolean configured, boolean attaches, Supplier<@Nullable CallGate> gate) {
+		this.allContracts = (configured != null) ? configured : attaches;
+		this.needsIssuer = configured == null && attaches;
 		this.gate = gate;
 	}
 
@@ -43,6 +49,15 @@ public final class TokenWithholding implements VoucherSource, SmartInitializingS
 	@Override
 	public void afterSingletonsInstantiated() {
 		CallGate found = this.gate.get();
+		if (this.needsIssuer && (found == null || !found.verifiesTokens())) {
+			throw new FailureAnalyzedException(
+					"'rpcnet.director.attach' is set, but this director cannot verify tokens. By default, it verifies "
+							+ "the token of each call to an attached worker, and sends only the caller's name and permissions.",
+					("Configure the token issuer on this director, such as with "
+							+ "'spring.security.oauth2.resourceserver.jwt.issuer-uri'. If callers send no tokens, set '%s' to "
+							+ "true instead. If attached workers may receive and reuse the tokens, set it to false.")
+						.formatted(KEY));
+		}
 		if (found != null) {
 			this.vouchers = found.vouchers();
 		}

@@ -378,15 +378,6 @@ public enum StartupWarning {
 	SHUTDOWN_TIMEOUT,
 
 	/**
-	 * Attached workers receive the tokens of their callers, and can use them to call
-	 * other services.
-	 * <p>
-	 * Fix: Set {@code rpcnet.director.withhold-tokens} to {@code true}, or to
-	 * {@code false} if the workers need the tokens.
-	 */
-	TOKENS_NOT_WITHHELD,
-
-	/**
 	 * A contract declares an exception that is not a business error, so callers never
 	 * receive it.
 	 * <p>

@@ -56,4 +56,9 @@ public final class Authentications {
 				&& !(user instanceof CallerAuthentication);
 	}
 
+	/** Return whether a principal is a caller whose token a director has withheld. */
+	public static boolean isVouched(@Nullable Principal principal) {
+		return principal instanceof CallerAuthentication caller && caller.isVouched();
+	}
+
 }

@@ -54,6 +54,15 @@ public interface Caller extends CallIdentity {
 	}
 
 	/**
+	 * Return whether the caller has sent a token that a director has replaced by a
+	 * voucher.
+	 * @return false by default
+	 */
+	default boolean isTokenWithheld() {
+		return false;
+	}
+
+	/**
 	 * Return the names of the certificate that identifies the caller, as directors pass
 	 * them on.
 	 * @return the names, one on each line; null for a caller with a token, or an

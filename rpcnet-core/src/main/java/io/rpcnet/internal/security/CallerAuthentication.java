@@ -61,6 +61,11 @@ final class CallerAuthentication extends AbstractAuthenticationToken {
 		return (this.principal instanceof Jwt) ? this.principal : null;
 	}
 
+	/** Return whether a director has sent the caller's name instead of the token. */
+	boolean isVouched() {
+		return !this.byCertificate && this.principal instanceof String;
+	}
+
 	/**
 	 * Return whether the properties of this node grant every authority to the certificate
 	 * of the caller.

@@ -59,6 +59,11 @@ final class SingleCallCaller implements Caller {
 	}
 
 	@Override
+	public boolean isTokenWithheld() {
+		return this.shared.isTokenWithheld();
+	}
+
+	@Override
 	public @Nullable String certificateNames() {
 		return this.shared.certificateNames();
 	}

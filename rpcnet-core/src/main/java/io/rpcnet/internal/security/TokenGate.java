@@ -34,6 +34,9 @@ public final class TokenGate implements CallGate {
 	/** Callers whose names come from a node that is not trusted to report them. */
 	private static final Caller OF_UNKNOWN_DIRECTOR = new UnverifiedCaller(BearerToken.NOBODY);
 
+	/** Callers whose voucher is a rejection, or comes from such a node. */
+	private static final Caller OF_UNUSABLE_VOUCHER = new UnverifiedCaller(BearerToken.NOBODY, true);
+
 	private static final String HEALTH_CHECKS = "rpcnet.Health.";
 
 	private final @Nullable TokenCallers tokens;
@@ -154,8 +157,9 @@ public final class TokenGate implements CallGate {
 	private void warnIfConverterIsBypassed() {
 		if (verifiesTokens() && !readsDefaultClaims() && !this.voucherReported.getAndSet(true)) {
 			LoggerFactory.getLogger(TokenGate.class)
-				.warn("A director has set 'rpcnet.director.withhold-tokens', so the JWT converter, validators and "
-						+ "claim mapping of this worker do not apply to its calls. Configure them on the director");
+				.warn("A director withholds tokens, so the JWT converter, validators and claim mapping of this worker "
+						+ "do not apply to its calls. Configure them on the director, or set "
+						+ "'rpcnet.director.withhold-tokens' to false there");
 		}
 	}
 
@@ -217,9 +221,28 @@ public final class TokenGate implements CallGate {
 				warnIfConverterIsBypassed();
 			}
 			Voucher.Rejection rejection = known.rejection();
-			return (rejection != null) ? decide(route, rule, BearerToken.NOBODY,
-					new RpcException(rejection.status(), Printable.text(rejection.reason())), rejection.ofIssuer())
-					: decide(route, rule, known.caller());
+			if (known.caller() == OF_UNKNOWN_DIRECTOR) {
+				checkUntrustedVoucher(route, rule);
+			}
+			else if (rejection != null) {
+				decide(route, rule, BearerToken.NOBODY,
+						new RpcException(rejection.status(), Printable.text(rejection.reason())), rejection.ofIssuer());
+			}
+			else {
+				return decide(route, rule, known.caller());
+			}
+			return OF_UNUSABLE_VOUCHER;
+		}
+
+		// With the token, a worker that has an issuer would have identified the caller
+		private void checkUntrustedVoucher(String route, AccessRule rule) {
+			if (!rule.isOpen() || (TokenGate.this.hasIssuer && !route.startsWith(HEALTH_CHECKS))) {
+				CertificateCallers.warnOfUnlistedDirector(this.peer, TokenGate.this.warnings);
+				reject(route, Caller.NOBODY, new RpcException(RpcStatus.UNAUTHENTICATED,
+						("The director has withheld the caller's token, and '%s' does not list the director. Add a name "
+								+ "from the director's certificate to that property on the attached worker.")
+							.formatted(SecurityKeys.DIRECTORS)));
+			}
 		}
 
 		@Override

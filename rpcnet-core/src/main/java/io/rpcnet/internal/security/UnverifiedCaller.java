@@ -12,8 +12,14 @@ import io.rpcnet.internal.wire.BearerToken;
  * nodes that verify it.
  *
  * @param token the token
+ * @param isTokenWithheld whether a director has replaced the token by a voucher that
+ * identifies no caller
  */
-public record UnverifiedCaller(BearerToken token) implements Caller {
+public record UnverifiedCaller(BearerToken token, boolean isTokenWithheld) implements Caller {
+
+	public UnverifiedCaller(BearerToken token) {
+		this(token, false);
+	}
 
 	@Override
 	public @Nullable Principal principal() {

@@ -49,6 +49,11 @@ record VerifiedCaller(Authentication principal, Set<String> permissions, @Nullab
 	}
 
 	@Override
+	public boolean isTokenWithheld() {
+		return Authentications.isVouched(this.principal);
+	}
+
+	@Override
 	public @Nullable String voucher() {
 		if (this.token == null) {
 			return null;

@@ -14,7 +14,7 @@ class TokenWithholdingTests {
 
 	@Test
 	void whenDirectorCannotVerifyTokensThenVoucherSaysWhatToSet() {
-		TokenWithholding withholding = new TokenWithholding(true, () -> null);
+		TokenWithholding withholding = new TokenWithholding(true, true, () -> null);
 		withholding.afterSingletonsInstantiated();
 		Voucher voucher = Voucher.decode(withholding.of("shop.Stock").now(BearerToken.of("secret")));
 		assertThat(voucher.rejection().reason()).contains("issuer-uri' on the director").doesNotContain("secret");

@@ -79,7 +79,8 @@ class CalleeTests {
 		String overflow = "--rpcnet.director.overflow=cli.*";
 		relay = new Relay();
 		west = start(Director.class, "west", "--rpcnet.node.role=director", forward, overflow,
-				"--rpcnet.director.attach[shop.example.org]=cli.Place", "--rpcnet.director.regions[0].name=east",
+				"--rpcnet.director.attach[shop.example.org]=cli.Place", "--rpcnet.director.withhold-tokens=true",
+				"--rpcnet.director.regions[0].name=east",
 				"--rpcnet.director.regions[0].directors=127.0.0.1:" + relay.port());
 		east = start(Director.class, "east", "--rpcnet.node.role=director", forward, overflow,
 				"--rpcnet.director.regions[0].name=west", "--rpcnet.director.regions[0].directors=" + address(west));

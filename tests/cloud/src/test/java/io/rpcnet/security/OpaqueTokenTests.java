@@ -91,8 +91,8 @@ class OpaqueTokenTests {
 		director = nodes.start(Director.class, (builder) -> builder.web(WebApplicationType.SERVLET),
 				NodesExtension.seed(worker), "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=opaque.Desk,opaque.Kiosk", "--rpcnet.director.attach.[*]=opaque.Kiosk",
-				"--rpcnet.director.withhold-tokens=true", "--rpcnet.http.contracts=opaque.*",
-				"--rpcnet.http.anonymous=opaque.Desk", "--rpcnet.client.token.relay=true");
+				"--rpcnet.http.contracts=opaque.*", "--rpcnet.http.anonymous=opaque.Desk",
+				"--rpcnet.client.token.relay=true");
 		nodes.start(KioskService.class, "--rpcnet.node.attach-to=" + address(),
 				"--rpcnet.security.introspection.tokens=none");
 		desk = director.getBean(RpcClientFactory.class).create(Desk.class);

@@ -15,7 +15,8 @@ public class AttachedTopology extends DirectorTopology {
 	public TestNode startDirector(TestNodes nodes, List<String> more) {
 		List<String> arguments = new ArrayList<>(more);
 		arguments.addAll(List.of("--rpcnet.director.attach.[*.example.com]=behaviour.*",
-				"--rpcnet.director.attach.[*.other.example.com]=behaviour.*"));
+				"--rpcnet.director.attach.[*.other.example.com]=behaviour.*",
+				"--rpcnet.director.withhold-tokens=true"));
 		return super.startDirector(nodes, arguments);
 	}
 

@@ -159,7 +159,7 @@ class SpreadConnectionsTests {
 	private ConfigurableApplicationContext startDirectorOfAttachedWorkers(String argument) {
 		return this.tlsNodes.start(Director.class, certificate(), "--rpcnet.node.role=director",
 				"--rpcnet.director.forward=spread.Counter,spread.Other", "--rpcnet.director.attach.[*]=spread.Counter",
-				argument);
+				"--rpcnet.director.withhold-tokens=true", argument);
 	}
 
 	private Consumer<SpringApplicationBuilder> certificate() {

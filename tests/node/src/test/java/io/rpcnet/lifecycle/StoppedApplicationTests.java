@@ -78,7 +78,8 @@ class StoppedApplicationTests {
 	void whenDirectorsAndAttachedWorkerStartAgainThenCallsAreForwarded() throws Exception {
 		try (Relay toNear = new Relay(); Relay toFar = new Relay()) {
 			ConfigurableApplicationContext far = start(Director.class, "--rpcnet.node.role=director",
-					"--rpcnet.director.forward=stopped.*", "--rpcnet.director.attach.[node.example.com]=stopped.Stock");
+					"--rpcnet.director.forward=stopped.*", "--rpcnet.director.attach.[node.example.com]=stopped.Stock",
+					"--rpcnet.director.withhold-tokens=true");
 			toFar.leadTo(port(far));
 			ConfigurableApplicationContext worker = start(Worker.class,
 					"--rpcnet.node.attach-to=127.0.0.1:" + toFar.port());

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -32,6 +33,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
@@ -65,13 +67,15 @@ import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests for the tokens of calls to attached workers. One director withholds all tokens,
- * and one relays them. The shop and the kiosk are attached, and the kiosk trusts no
- * director. Every node grants all permissions to the certificates of directors.
+ * Tests for the tokens of calls to attached workers. One director withholds all tokens by
+ * default, and one relays them. The shop and the kiosk are attached. The shop verifies
+ * the host name of the directors, and the kiosk trusts no director. Every node grants all
+ * permissions to the certificates of directors.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
@@ -80,6 +84,11 @@ class WithheldTokensTests {
 	private static final String DIRECTOR = "director.example.com";
 
 	private static final String TRUSTING = "--rpcnet.security.directors=" + DIRECTOR;
+
+	/** Replaces the verification of the host name. */
+	private static final String BY_IDENTITY = "--rpcnet.client.ssl.peer-identities=" + DIRECTOR;
+
+	private static final String RELAY_STEP = "Set 'rpcnet.director.withhold-tokens' to false on the directors";
 
 	private static final Map<String, String> FORGED = Map.of(Voucher.MIME_TYPE,
 			new Voucher("mallory", List.of("vault:open", "rpcnet:read"), List.of(), null).encode());
@@ -102,25 +111,26 @@ class WithheldTokensTests {
 
 	private static ConfigurableApplicationContext till;
 
-	private static String startupLog;
+	private static ConfigurableApplicationContext shop;
+
+	private static volatile Principal lastCaller;
 
 	@BeforeAll
-	static void start(CapturedOutput output) {
+	static void start() {
 		issuer = new TestIssuer();
-		withholding = director("withholding", "--rpcnet.director.withhold-tokens=true",
-				"--rpcnet.client.token.relay=true");
-		relaying = director("relaying", NodesExtension.seed(withholding), "--rpcnet.client.token.value=" + token("own"),
+		withholding = director("withholding", "--rpcnet.client.token.relay=true");
+		relaying = director("relaying", NodesExtension.seed(withholding), "--rpcnet.director.withhold-tokens=false",
+				"--rpcnet.client.token.value=" + token("own"),
 				"--rpcnet.client.contracts.[rpcnet.Node].token.relay=true");
 		member = run(Worker.class, "member", NodesExtension.seed(withholding), TRUSTING, "--rpcnet.node.tags.safe=yes");
 		String attach = "--rpcnet.node.attach-to=" + rpc(withholding) + "," + rpc(relaying);
-		run(Worker.class, "shop", attach, TRUSTING, "--rpcnet.node.tags.safe=yes");
-		run(Worker.class, "kiosk", attach);
+		shop = run(Worker.class, "shop", attach, "--rpcnet.client.token.relay=true", "--rpcnet.node.tags.safe=yes");
+		run(Worker.class, "kiosk", attach, BY_IDENTITY);
 		till = run(Client.class, "till", "--rpcnet.cluster.enabled=false", "--rpcnet.client.token.relay=true",
 				"--rpcnet.client.directors=" + rpc(withholding));
 		for (ConfigurableApplicationContext director : List.of(withholding, relaying)) {
 			await().atMost(SOON).until(() -> director.getBean(ClusterMembership.class).workers().all().size() == 3);
 		}
-		startupLog = output.getAll();
 	}
 
 	@AfterAll
@@ -218,7 +228,7 @@ class WithheldTokensTests {
 	@Test
 	void workerWarnsOnceThatItsOwnMappingOfTokensIsBypassed(CapturedOutput output) {
 		try (ConfigurableApplicationContext worker = run(Worker.class, "stall",
-				"--rpcnet.node.attach-to=" + rpc(withholding), TRUSTING,
+				"--rpcnet.node.attach-to=" + rpc(withholding), BY_IDENTITY, TRUSTING,
 				"--spring.security.oauth2.resourceserver.jwt.authorities-claim-name=groups")) {
 			await().atMost(SOON).until(() -> worker.getBean(RpcServer.class).connections() > 0);
 			for (String user : List.of("alice", "bob")) {
@@ -226,11 +236,26 @@ class WithheldTokensTests {
 			}
 			assertThat(output).containsOnlyOnce("Configure them on the director");
 		}
+		awaitDeparture("stall");
+	}
+
+	@Test
+	void workerWithoutIssuerThatTrustsNoDirectorServesOpenMethodsButDoesNotRelay(CapturedOutput output) {
+		try (ConfigurableApplicationContext worker = nodes.start(Worker.class, nodes.certificate("booth.example.com"),
+				"--rpcnet.node.tags.name=booth", "--rpcnet.node.label=booth", "--rpcnet.client.token.relay=true",
+				"--rpcnet.node.attach-to=" + rpc(withholding), BY_IDENTITY)) {
+			await().atMost(SOON).until(() -> worker.getBean(RpcServer.class).connections() > 0);
+			assertRejected(() -> vault("till").pass().contextWrite(at("booth", token("alice"))).block(SOON),
+					RpcStatus.INTERNAL, "in the log of node 'booth'");
+			assertThat(calls).containsExactly("booth: pass by anonymous");
+			assertThat(output).contains(RELAY_STEP);
+		}
+		awaitDeparture("booth");
+	}
+
+	private static void awaitDeparture(String name) {
 		await().atMost(SOON)
-			.until(() -> withholding.getBean(ClusterMembership.class)
-				.nodes()
-				.withTags(Map.of("name", "stall"))
-				.isEmpty());
+			.until(() -> withholding.getBean(ClusterMembership.class).nodes().withTags(Map.of("name", name)).isEmpty());
 	}
 
 	@ParameterizedTest
@@ -275,11 +300,36 @@ class WithheldTokensTests {
 	}
 
 	@Test
-	void whenWorkerDoesNotTrustTheDirectorThenCallerIsAnonymous() {
+	void whenWorkerDoesNotTrustTheDirectorThenEvenOpenMethodsSayWhatToSet() {
 		Context alice = at("kiosk", token("alice", "vault:open"));
-		assertOpenIsRejected(alice, RpcStatus.UNAUTHENTICATED, "'rpcnet.security.directors' does not list");
-		vault("till").peek().contextWrite(alice).block(SOON);
-		assertThat(calls).containsExactly("kiosk: peek by anonymous");
+		for (Mono<Void> call : List.of(vault("till").open(), vault("till").peek())) {
+			assertRejected(() -> call.contextWrite(alice).block(SOON), RpcStatus.UNAUTHENTICATED,
+					"'rpcnet.security.directors' does not list");
+		}
+		assertThat(calls).isEmpty();
+	}
+
+	@Test
+	void whenWorkerWouldRelayAWithheldTokenThenTheCallFailsAndSaysWhatToSet(CapturedOutput output) {
+		assertRejected(() -> vault("till").pass().contextWrite(at("shop", token("alice"))).block(SOON),
+				RpcStatus.INTERNAL, "in the log of node 'shop'");
+		assertThat(output).contains(RELAY_STEP);
+		assertThat(calls).containsExactly("shop: pass by alice");
+	}
+
+	@Test
+	void whenWorkerWouldRelayForTheAuthenticationOfAVoucherThenTheCallFails() {
+		vault("till").peek().contextWrite(at("shop", token("alice"))).block(SOON);
+		Mono<Void> call = shop.getBean(Peephole.class)
+			.peek()
+			.contextWrite(ReactiveSecurityContextHolder.withAuthentication((Authentication) lastCaller));
+		assertThatException().isThrownBy(() -> call.block(SOON)).withMessageContaining(RELAY_STEP);
+	}
+
+	@Test
+	void workerRelaysAnAnonymousCaller() {
+		send(withholding, BearerToken.NOBODY, Map.of(), "shop.Vault.pass", "");
+		assertThat(calls).last().isEqualTo("member: peek by anonymous");
 	}
 
 	@ParameterizedTest
@@ -310,10 +360,9 @@ class WithheldTokensTests {
 	}
 
 	@Test
-	void byDefaultTokensAreRelayedWithAWarning() {
-		send(relaying, BearerToken.of(token("alice")), Map.of(), "shop.Vault.peek", "");
-		assertThat(calls).containsExactly("shop: peek by alice with a token");
-		assertThat(startupLog).containsOnlyOnce("Set 'rpcnet.director.withhold-tokens' to true");
+	void whenWithholdingIsDisabledThenWorkerGetsAndRelaysTheToken() {
+		send(relaying, BearerToken.of(token("alice")), Map.of(), "shop.Vault.pass", "");
+		assertThat(calls).containsExactly("shop: pass by alice with a token", "member: peek by alice with a token");
 	}
 
 	@Test
@@ -357,6 +406,7 @@ class WithheldTokensTests {
 	@EnableAutoConfiguration
 	@EnableMethodSecurity
 	@Import(VaultService.class)
+	@ImportRpcClients(types = Peephole.class)
 	static class Worker {
 
 		@Bean
@@ -371,6 +421,7 @@ class WithheldTokensTests {
 
 		private static String describe(RpcContext context) {
 			Principal caller = context.principal();
+			lastCaller = caller;
 			BearerToken token = ((Caller) CallIdentity.of(context)).token();
 			return ((caller != null) ? caller.getName() : "anonymous")
 					+ ((token != null && token.length() > 0) ? " with a token" : "");
@@ -382,6 +433,13 @@ class WithheldTokensTests {
 	interface Operations {
 
 		Mono<JsonNode> view(String view);
+
+	}
+
+	@RpcContract(name = "shop.Vault")
+	interface Peephole {
+
+		Mono<Void> peek();
 
 	}
 
@@ -408,6 +466,9 @@ class WithheldTokensTests {
 
 		Mono<Void> audit();
 
+		/** Peek at the member on behalf of the caller. */
+		Mono<Void> pass();
+
 	}
 
 	@RpcService
@@ -415,6 +476,9 @@ class WithheldTokensTests {
 
 		@Value("${rpcnet.node.label}")
 		private String label;
+
+		@Autowired
+		private Peephole peephole;
 
 		@Override
 		public Mono<Void> open() {
@@ -445,6 +509,11 @@ class WithheldTokensTests {
 		@Override
 		public Mono<Void> peek() {
 			return Mono.empty();
+		}
+
+		@Override
+		public Mono<Void> pass() {
+			return this.peephole.peek().contextWrite(RpcContext.ofTags(Map.of("name", "member"))::putInto);
 		}
 
 		@Override

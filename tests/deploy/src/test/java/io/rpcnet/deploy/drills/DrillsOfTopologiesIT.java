@@ -33,7 +33,8 @@ class DrillsOfTopologiesIT {
 		cluster.add("e", DrillChain.ServiceE.class);
 		cluster.add("front", DrillChain.Front.class, "--rpcnet.node.role=client");
 		cluster.add("director", DrillProgram.Base.class, "--rpcnet.node.role=director",
-				"--rpcnet.director.forward=shop.*", "--rpcnet.director.attach.[localhost]=shop.*");
+				"--rpcnet.director.forward=shop.*", "--rpcnet.director.attach.[localhost]=shop.*",
+				"--rpcnet.director.withhold-tokens=true");
 		String director = cluster.addresses(List.of("director"), "rpc");
 		cluster.add("stock", StockService.class, "--rpcnet.cluster.seeds=", "--rpcnet.node.attach-to=" + director,
 				"--rpcnet.security.directors=localhost");

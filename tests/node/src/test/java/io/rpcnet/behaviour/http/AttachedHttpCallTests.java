@@ -11,7 +11,7 @@ import io.rpcnet.behaviour.AttachedTopology;
 class AttachedHttpCallTests extends AbstractHttpCallBehaviourTests {
 
 	AttachedHttpCallTests() {
-		super(new HttpDirectorTopology(WebStack.MVC, new AttachedTopology()), "rpcnet.director.withhold-tokens=true");
+		super(new HttpDirectorTopology(WebStack.MVC, new AttachedTopology()));
 	}
 
 }

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -49,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class AttachedWorkersTests {
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.withTls();
+	private final NodesExtension nodes = NodesExtension.withTls().properties("rpcnet.director.withhold-tokens=true");
 
 	private ConfigurableApplicationContext run(Class<?> application, String certificate, String... arguments) {
 		return this.nodes.start(application, this.nodes.certificate(certificate)
@@ -104,6 +105,14 @@ class AttachedWorkersTests {
 	}
 
 	@Test
+	void whenDirectorCannotVerifyTokensThenItFailsToStartAndSaysWhatToSet() {
+		assertThatExceptionOfType(FailureAnalyzedException.class)
+			.isThrownBy(() -> director("director-1.example.com", "--rpcnet.director.withhold-tokens="))
+			.satisfies((failure) -> assertThat(failure.analysis().getAction()).contains("issuer-uri",
+					"set 'rpcnet.director.withhold-tokens' to true"));
+	}
+
+	@Test
 	@Tag("slow")
 	void whoMayNotServeIsToldWhatToSet(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("director-1.example.com");
@@ -127,9 +136,9 @@ class AttachedWorkersTests {
 
 	@Test
 	@Tag("slow")
-	void shopThatTrustsADirectorNeedsNoIssuerForItsRules() {
+	void shopNeedsNoIssuerForItsRules() {
 		ConfigurableApplicationContext shop = run(Shop.class, "shop-1.example.com",
-				"--rpcnet.node.attach-to=127.0.0.1:1", "--rpcnet.security.directors=director-1.example.com",
+				"--rpcnet.node.attach-to=127.0.0.1:1",
 				"--rpcnet.security.contracts[shop.Stock].permissions=stock:read");
 		assertThat(shop.isRunning()).isTrue();
 	}
@@ -155,8 +164,7 @@ class AttachedWorkersTests {
 	@Tag("slow")
 	void whenCertificateOfTheDirectorIsForAnotherHostThenTheShopDoesNotAttach(CapturedOutput output) throws Exception {
 		ConfigurableApplicationContext director = director("shop-2.example.com");
-		run(Shop.class, "shop-1.example.com", "--rpcnet.client.ssl.verify-host-names=true",
-				"--rpcnet.node.attach-to=localhost:" + port(director));
+		run(Shop.class, "shop-1.example.com", "--rpcnet.node.attach-to=localhost:" + port(director));
 		Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("for another host name"));
 		assertThat(workers(director)).isEmpty();
 	}
