@@ -9,15 +9,15 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 
 /**
- * A certificate authority (CA) for a {@link DrillCluster}.
+ * A certificate authority (CA) for the nodes of a test.
  */
-final class DrillAuthority {
+public final class DrillAuthority {
 
 	private final X509Bundle authority;
 
 	private final Path directory;
 
-	DrillAuthority(Path directory) throws Exception {
+	public DrillAuthority(Path directory) throws Exception {
 		this.authority = new CertificateBuilder().ecp256()
 			.subject("CN=drills")
 			.setIsCertificateAuthority(true)
@@ -40,8 +40,13 @@ final class DrillAuthority {
 
 	/** Return the arguments that give a node a new certificate. */
 	String[] node(Duration lifetime) throws Exception {
+		return node("localhost", lifetime);
+	}
+
+	/** Return the arguments that give a node a new certificate for a name. */
+	public String[] node(String name, Duration lifetime) throws Exception {
 		Path files = Files.createTempDirectory(this.directory, "node");
-		issue(files, "localhost", lifetime);
+		issue(files, name, lifetime);
 		String bundle = "--spring.ssl.bundle.pem.node.%s=file:" + files + "/%s.pem";
 		return new String[] { "--rpcnet.server.ssl.bundle=node", bundle.formatted("truststore.certificate", "ca"),
 				bundle.formatted("keystore.certificate", "cert"), bundle.formatted("keystore.private-key", "key") };

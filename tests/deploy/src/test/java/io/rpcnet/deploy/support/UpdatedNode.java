@@ -86,21 +86,35 @@ public final class UpdatedNode implements AutoCloseable {
 	private void start(String newVersion, List<String> settings) throws Exception {
 		close();
 		this.version = newVersion;
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-jar", jar().toString(),
-						"--spring.profiles.active=dev", "--spring.application.version=" + newVersion,
-						"--rpcnet.node.label=" + this.label, "--rpcnet.server.address=127.0.0.1",
-						"--rpcnet.server.port=" + this.rpcPort, "--server.address=127.0.0.1",
-						"--server.port=" + this.managementPort, "--rpcnet.cluster.port=" + this.gossipPort));
-		command.addAll(settings);
+		List<String> arguments = new ArrayList<>(settings);
 		switch (newVersion) {
 			case FAILS_CALLS ->
-				command.addAll(List.of("--sample.slow-share=1", "--rpcnet.server.max-concurrent-requests=1"));
-			case REFUSES_PAYLOADS -> command.add("--rpcnet.server.max-payload-size=1KB");
-			case DOES_NOT_START -> command.add("--rpcnet.node.weight=0");
+				arguments.addAll(List.of("--sample.slow-share=1", "--rpcnet.server.max-concurrent-requests=1"));
+			case REFUSES_PAYLOADS -> arguments.add("--rpcnet.server.max-payload-size=1KB");
+			case DOES_NOT_START -> arguments.add("--rpcnet.node.weight=0");
 			default -> {
 			}
 		}
+		launch(List.of("-jar", jar().toString(), "--spring.profiles.active=dev",
+				"--spring.application.version=" + newVersion), arguments);
+	}
+
+	/**
+	 * Stop the node if it runs, and start it with another program than a sample.
+	 * @param program the arguments of {@code java} that select the program
+	 */
+	public void startProgram(List<String> program, List<String> settings) throws IOException {
+		close();
+		launch(program, settings);
+	}
+
+	private void launch(List<String> program, List<String> settings) throws IOException {
+		List<String> command = new ArrayList<>(program);
+		command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+		command.addAll(List.of("--rpcnet.node.label=" + this.label, "--rpcnet.server.address=127.0.0.1",
+				"--rpcnet.server.port=" + this.rpcPort, "--server.address=127.0.0.1",
+				"--server.port=" + this.managementPort, "--rpcnet.cluster.port=" + this.gossipPort));
+		command.addAll(settings);
 		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true)
 			.redirectOutput(Redirect.appendTo(this.directory.resolve(this.label + ".log").toFile()));
 		builder.environment().putAll(KeptCluster.environment(this.directory));
