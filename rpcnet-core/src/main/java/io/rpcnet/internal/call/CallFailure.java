@@ -11,8 +11,8 @@ import io.rpcnet.internal.log.Causes;
  *
  * @param status the status that the caller sees
  * @param reason the kind of failure
- * @param subject the property, exception class or token source that the reason refers to,
- * or an empty string
+ * @param subject the property, exception class, token source or URL that the reason
+ * refers to, or an empty string
  * @param thrown the exception whose message explains the failure, or null
  */
 public record CallFailure(RpcStatus status, Reason reason, String subject, @Nullable Throwable thrown) {
@@ -85,7 +85,10 @@ public record CallFailure(RpcStatus status, Reason reason, String subject, @Null
 		NO_NODE,
 
 		/** This node cannot get its token. */
-		TOKEN
+		TOKEN,
+
+		/** This node cannot fetch the keys of the issuer of a token. */
+		KEYS
 
 	}
 

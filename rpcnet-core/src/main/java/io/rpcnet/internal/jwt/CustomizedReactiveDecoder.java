@@ -6,6 +6,7 @@ import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.core.OAuth2TokenValidatorResult;
 import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.jwt.JwtException;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
 import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder.JwkSetUriReactiveJwtDecoderBuilder;
@@ -13,6 +14,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.MissingKeysException;
 
 /**
  * Creates decoders with the application's customizers of reactive decoders. Spring
@@ -39,6 +41,9 @@ final class CustomizedReactiveDecoder {
 		decoder.setJwtValidator((token) -> OAuth2TokenValidatorResult.success());
 		// The keys arrive on an event loop, which the application's checks must not block
 		return (token, certificate) -> decoder.decode(token)
+			.timeout(IssuerDecoder.READ_TIMEOUT, RpcScheduler.TIMERS.get())
+			.onErrorMap((failure) -> !(failure instanceof JwtException),
+					(failure) -> new MissingKeysException(properties.keysAddress(), null, failure))
 			.flatMap((decoded) -> Mono.fromCallable(() -> check(decoded, checks))
 				.subscribeOn(RpcScheduler.REQUESTS.get()));
 	}

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Callable;
 
 import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
@@ -29,14 +30,12 @@ import org.springframework.security.oauth2.core.OAuth2TokenValidator;
 import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
-import org.springframework.security.oauth2.jwt.JwtDecoderInitializationException;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder.JwkSetUriJwtDecoderBuilder;
 import org.springframework.web.client.RestTemplate;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.settings.JwtProperties;
-import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Creates decoders that verify tokens with the keys of one issuer.
@@ -45,9 +44,8 @@ final class IssuerDecoder {
 
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
-	private static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
+	static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
 
-	// Reactor's value for a result that never expires
 	private static final Duration FOREVER = Duration.ofMillis(Long.MAX_VALUE);
 
 	private IssuerDecoder() {
@@ -75,25 +73,25 @@ final class IssuerDecoder {
 	 */
 	static TokenDecoder ofAddress(JwtProperties properties, OAuth2TokenValidator<Jwt> checks,
 			DecoderCustomizers customizers) {
-		requireUrl(String.valueOf((properties.jwkSetUri() != null) ? properties.jwkSetUri() : properties.issuerUri()));
+		String address = properties.keysAddress();
+		requireUrl(address);
 		Set<SignatureAlgorithm> allowed = algorithms(properties.jwsAlgorithms());
-		// Not every token may ask an issuer that cannot be reached
-		Mono<JwtDecoder> decoder = Mono.<JwtDecoder>fromCallable(() -> {
+		IssuerKeysCache keys = new IssuerKeysCache(System::currentTimeMillis);
+		// Requests the metadata of the issuer, unless the address of its keys is set
+		Callable<JwtDecoder> factory = () -> {
 			JwkSetUriJwtDecoderBuilder builder = (properties.jwkSetUri() != null)
-					? NimbusJwtDecoder.withJwkSetUri(properties.jwkSetUri())
-					: NimbusJwtDecoder.withIssuerLocation(String.valueOf(properties.issuerUri()));
-			builder.restOperations(http())
-				.cache(new IssuerKeysCache())
-				.jwsAlgorithms((algorithms) -> algorithms.addAll(allowed));
+					? NimbusJwtDecoder.withJwkSetUri(address) : NimbusJwtDecoder.withIssuerLocation(address);
+			builder.restOperations(http()).cache(keys).jwsAlgorithms((algorithms) -> algorithms.addAll(allowed));
 			customizers.customize(builder);
-			NimbusJwtDecoder built = builder.build();
+			NimbusJwtDecoder built = keys.withKeys(builder::build);
 			built.setJwtValidator(checks);
 			return built;
-		})
-			.onErrorMap((failure) -> new JwtDecoderInitializationException("Cannot find the issuer's keys", failure))
-			.cache((built) -> FOREVER, (failure) -> IssuerKeysCache.PAUSE, () -> Duration.ZERO,
-					RpcScheduler.TIMERS.get());
-		return (token, certificate) -> decoder.map((built) -> built.decode(token));
+		};
+		IssuerRequests<JwtDecoder> metadata = new IssuerRequests<>(System::currentTimeMillis);
+		return (token, certificate) -> Mono.fromCallable(() -> {
+			JwtDecoder decoder = metadata.get(address, factory, FOREVER).await();
+			return keys.withKeys(() -> decoder.decode(token));
+		});
 	}
 
 	private static void requireUrl(String text) {

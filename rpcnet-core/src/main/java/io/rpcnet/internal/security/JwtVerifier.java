@@ -14,6 +14,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
+import io.rpcnet.internal.jwt.PausingDecoder;
 import io.rpcnet.internal.jwt.TokenDecoder;
 import io.rpcnet.internal.thread.BlockingSteps;
 import io.rpcnet.internal.wire.BearerToken;
@@ -57,7 +58,7 @@ public final class JwtVerifier implements TokenVerifier {
 	 */
 	public JwtVerifier(TokenDecoder decoder, Function<Jwt, Mono<VerifiedToken>> reader, boolean ofApplication,
 			Supplier<Scheduler> threads, LongSupplier clock) {
-		this.decoder = decoder;
+		this.decoder = new PausingDecoder(decoder, TokenFailures::missingKeys, clock);
 		this.reader = reader;
 		this.ofApplication = ofApplication;
 		this.threads = threads.get();

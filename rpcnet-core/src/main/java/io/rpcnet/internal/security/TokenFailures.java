@@ -2,7 +2,9 @@ package io.rpcnet.internal.security;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -29,6 +31,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.wire.BearerToken;
+import io.rpcnet.internal.wire.MissingKeysException;
 
 /**
  * Maps failures of the verification to what the caller receives. The caller gets no
@@ -49,6 +52,8 @@ public final class TokenFailures {
 	/** The only sign by which Spring Security's reactive decoder reports missing keys. */
 	private static final String NO_REACTIVE_KEYS = "Could not obtain the keys";
 
+	private static final Pattern URL = Pattern.compile("https?://[^\\s\"']{1,500}");
+
 	private static final int LONGEST_REASON = 500;
 
 	private static final int LOGGED_FRAMES = 6;
@@ -66,11 +71,13 @@ public final class TokenFailures {
 	 * valid, and UNAVAILABLE if it cannot be verified now.
 	 */
 	static RpcException ofDecoder(Throwable failure, BearerToken token) {
-		if (lacksKeys(failure)) {
-			warnings.warn("Tokens cannot be verified, because {} failed: {}", "fetching the issuer's keys",
-					reason(failure));
+		MissingKeysException missing = missingKeys(failure).orElse(null);
+		if (missing != null) {
+			warnings.warn("Tokens cannot be verified, because {} failed: {}",
+					"fetching the issuer's keys" + (missing.address().isEmpty() ? "" : " from " + missing.address()),
+					String.valueOf(missing.getMessage()));
 			return new RpcException(RpcStatus.UNAVAILABLE,
-					"The token cannot be verified now: the issuer's keys are not available.");
+					"The token cannot be verified now: the issuer's keys are not available.", missing);
 		}
 		if (failure instanceof JwtValidationException invalid) {
 			String reasons = invalid.getErrors()
@@ -161,9 +168,28 @@ public final class TokenFailures {
 	static boolean lacksKeys(Throwable failure) {
 		return !(failure instanceof RpcException) && !isRejection(failure)
 				&& Causes.of(failure)
-					.anyMatch((cause) -> cause instanceof KeySourceException
+					.anyMatch((cause) -> cause instanceof MissingKeysException || cause instanceof KeySourceException
 							|| cause instanceof JwtDecoderInitializationException
 							|| NO_REACTIVE_KEYS.equals(cause.getMessage()));
+	}
+
+	/** Describe a failure to get the keys, without messages that may contain a token. */
+	static Optional<MissingKeysException> missingKeys(Throwable failure) {
+		if (failure instanceof MissingKeysException described && described.getCause() == null) {
+			return Optional.of(described);
+		}
+		return lacksKeys(failure) ? Optional.of(new MissingKeysException(address(failure), reason(failure), null))
+				: Optional.empty();
+	}
+
+	// Only the messages of its HTTP client show where the application's decoder looks
+	private static String address(Throwable failure) {
+		return (failure instanceof MissingKeysException missing) ? missing.address()
+				: Causes.of(failure)
+					.flatMap((cause) -> URL.matcher(String.valueOf(cause.getMessage())).results())
+					.map(MatchResult::group)
+					.findFirst()
+					.orElse("");
 	}
 
 	static RpcException rejectedByApplication() {

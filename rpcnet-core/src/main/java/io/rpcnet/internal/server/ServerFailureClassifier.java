@@ -11,6 +11,7 @@ import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallFailure.Reason;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.wire.LimitException;
+import io.rpcnet.internal.wire.MissingKeysException;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
@@ -40,6 +41,9 @@ final class ServerFailureClassifier {
 		}
 		if (status == RpcStatus.UNAUTHENTICATED || status == RpcStatus.PERMISSION_DENIED) {
 			return new CallFailure(status, Reason.DENIED, "", cause);
+		}
+		if (cause.getCause() instanceof MissingKeysException missing) {
+			return new CallFailure(status, Reason.KEYS, missing.address(), missing);
 		}
 		Throwable thrown = (status == RpcStatus.INTERNAL && cause.getCause() != null) ? cause.getCause() : cause;
 		return new CallFailure(status, Reason.EXCEPTION, thrown.getClass().getName(), thrown);

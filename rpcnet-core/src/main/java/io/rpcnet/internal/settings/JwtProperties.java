@@ -84,4 +84,9 @@ public record JwtProperties(@Nullable String jwkSetUri, @DefaultValue List<Strin
 		return this.jwkSetUri != null || this.issuerUri != null;
 	}
 
+	/** Return the URL of the keys, or else that of the issuer. */
+	public String keysAddress() {
+		return String.valueOf((this.jwkSetUri != null) ? this.jwkSetUri : this.issuerUri);
+	}
+
 }

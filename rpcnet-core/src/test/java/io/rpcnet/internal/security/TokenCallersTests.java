@@ -205,6 +205,16 @@ class TokenCallersTests {
 	}
 
 	@Test
+	void decoderThatLacksKeysIsPaused() {
+		this.failure = new JwtException("The issuer is away", new KeySourceException("No keys"));
+		refusal(token(1));
+		this.failure = null;
+		assertThat(refusal(token(1))).isEqualTo(RpcStatus.UNAVAILABLE);
+		this.threads.advanceTimeBy(Duration.ofSeconds(1));
+		StepVerifier.create(verify(token(1))).expectNextCount(1).verifyComplete();
+	}
+
+	@Test
 	void rejectedTokenStaysRejectedWhileTheIssuerIsAway() {
 		BearerToken token = token(1);
 		verify(token).block();
@@ -236,6 +246,7 @@ class TokenCallersTests {
 	private void assertEndsEntry(Runnable reject) {
 		this.failure = null;
 		this.lookup = () -> Mono.just("ada");
+		this.threads.advanceTimeBy(Duration.ofSeconds(1));
 		verify(token(1)).block();
 		this.threads.advanceTimeBy(Duration.ofMinutes(1));
 		reject.run();

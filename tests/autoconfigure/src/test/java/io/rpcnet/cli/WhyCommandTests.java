@@ -1,5 +1,8 @@
 package io.rpcnet.cli;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.file.Path;
@@ -21,12 +24,14 @@ import javax.net.ssl.SSLSocketFactory;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.sun.net.httpserver.HttpServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.jspecify.annotations.NonNull;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,6 +50,7 @@ import org.springframework.security.oauth2.core.OAuth2Error;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtValidationException;
+import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -84,6 +90,9 @@ class WhyCommandTests {
 
 	private static final String IDENTITY = "rpcnet.security.identities[%s]=%s";
 
+	/** A JWT whose key must be fetched. */
+	private static final String SIGNED = "eyJhbGciOiJSUzI1NiJ9.e30.c2lnbmF0dXJl";
+
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withTls()
 		.properties("rpcnet.client.timeout=1m", "rpcnet.security.directors=director", IDENTITY.formatted("admin", "*"),
@@ -96,16 +105,34 @@ class WhyCommandTests {
 
 	private static Orders orders;
 
+	private static HttpServer issuer;
+
 	@BeforeAll
-	static void start() {
+	static void start() throws IOException {
+		issuer = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+		issuer.createContext("/", (exchange) -> {
+			exchange.sendResponseHeaders(503, -1);
+			exchange.close();
+		});
+		issuer.start();
 		start("stock", StockNode.class, "--rpcnet.server.handlers.max-threads=4");
 		String seed = NodesExtension.seed(started.get("stock"));
 		start("orders", OrdersNode.class, seed,
 				"--rpcnet.server.handlers.contracts[why.Orders].methods.query.interrupt-on-cancel=false",
 				"--" + IDENTITY.formatted("guest", "rpcnet:read"));
 		start("director", Empty.class, seed, "--rpcnet.server.enabled=true");
-		start("shop", ShopNode.class, seed, "--rpcnet.node.role=client");
+		start("shop", ShopNode.class, seed, "--rpcnet.node.role=client",
+				"--rpcnet.client.contracts[why.Signed].token.value=" + SIGNED);
 		orders = started.get("shop").getBean(Orders.class);
+	}
+
+	@AfterAll
+	static void stopIssuer() {
+		issuer.stop(0);
+	}
+
+	private static String keys() {
+		return "http://127.0.0.1:%d/keys".formatted(issuer.getAddress().getPort());
 	}
 
 	private static void start(String name, Class<?> application, String... arguments) {
@@ -338,6 +365,18 @@ class WhyCommandTests {
 	}
 
 	@Test
+	void keysThatCannotBeFetchedAreNamedOnlyToOperators(CapturedOutput output) {
+		Signed signed = started.get("shop").getBean(Signed.class);
+		assertExplained(signed::read, "stock cannot fetch the issuer's keys from " + keys() + ", on stock",
+				"ServiceUnavailable", "Affects shop");
+		eventuallyAfter(signed::read,
+				() -> assertThat(output).contains("the issuer's keys from " + keys() + " failed"));
+		assertThatException().isThrownBy(signed::read)
+			.withMessageContaining("keys are not available")
+			.withMessageNotContaining(keys());
+	}
+
+	@Test
 	void rejectedCertificateOfAnExternalCallerIsAWarning() {
 		SSLSocketFactory sockets = certificates.bundle(certificates.expired("partner"))
 			.createSslContext()
@@ -451,6 +490,22 @@ class WhyCommandTests {
 		void crash();
 
 		void hang();
+
+	}
+
+	@RpcContract(name = "why.Signed")
+	interface Signed {
+
+		void read();
+
+	}
+
+	@RpcService
+	static class SignedService implements Signed {
+
+		@Override
+		public void read() {
+		}
 
 	}
 
@@ -643,6 +698,9 @@ class WhyCommandTests {
 		@Bean
 		JwtDecoder decoder() {
 			return (token) -> {
+				if (token.equals(SIGNED)) {
+					return NimbusJwtDecoder.withJwkSetUri(keys()).build().decode(token);
+				}
 				if (token.equals("old")) {
 					throw new JwtValidationException("Invalid",
 							List.of(new OAuth2Error("invalid_token", "Jwt expired", null)));
@@ -657,7 +715,7 @@ class WhyCommandTests {
 
 	}
 
-	@Import(StockService.class)
+	@Import({ StockService.class, SignedService.class })
 	static class StockNode extends Empty {
 
 	}
@@ -667,7 +725,7 @@ class WhyCommandTests {
 
 	}
 
-	@ImportRpcClients(types = Orders.class)
+	@ImportRpcClients(types = { Orders.class, Signed.class })
 	static class ShopNode extends Empty {
 
 		@Bean

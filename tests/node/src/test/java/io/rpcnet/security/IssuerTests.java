@@ -40,7 +40,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 class IssuerTests {
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone();
+	private final NodesExtension nodes = NodesExtension.standalone()
+		// Shows the warnings that follow too soon after those of another test
+		.properties("logging.level.io.rpcnet.internal.security.TokenCallers=debug");
 
 	private final TestIssuer issuer = new TestIssuer();
 
@@ -79,6 +81,17 @@ class IssuerTests {
 			this.issuer.stop();
 			String other = this.issuer.token((claims) -> claims.subject("bob").claim("scp", new String[] { "time" }));
 			assertThat(caller.call("issuer.Clock.time", other, "")).isEqualTo("1");
+		}
+	}
+
+	@Test
+	void whenANewKeyCannotBeFetchedThenItsTokenIsNotBlamed(CapturedOutput output) {
+		try (ConfigurableApplicationContext server = start(); RawCaller caller = RawCaller.connect(server, null)) {
+			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("1");
+			this.issuer.stop();
+			this.issuer.rotate(TestIssuer.elliptic("second"));
+			assertThat(caller.call("issuer.Clock.time", this.issuer.token("time"), "")).isEqualTo("UNAVAILABLE");
+			assertThat(output).contains("keys from " + this.issuer.address() + "/keys failed");
 		}
 	}
 

@@ -33,7 +33,7 @@ record OriginText(FailureGraph graph, CallerRates rates, List<Failure> origins) 
 		}
 		return switch (origin.reason) {
 			case NO_NODE -> List.of(origin.reason, origin.contract());
-			case TOKEN -> List.of(origin.reason, origin.node.application, origin.subject);
+			case TOKEN, KEYS -> List.of(origin.reason, origin.node.application, origin.subject);
 			case LIMIT -> List.of(origin.reason, origin.node.application, origin.subject, origin.limitScope());
 			case TIMEOUT -> List.of(origin.reason, origin.status, origin.isOutgoing(), origin.isUnsent(), origin.route);
 			case REMOTE -> List.of(origin.reason, origin.status, origin.subject, remoteScope(origin, graph));
@@ -152,6 +152,8 @@ record OriginText(FailureGraph graph, CallerRates rates, List<Failure> origins) 
 			case DENIED -> "%s denies access on %s%s".formatted(first.route, nodes, outcome());
 			case TOKEN ->
 				"%s cannot get a token from %s, on %s%s".formatted(applications(), first.subject, nodes, outcome());
+			case KEYS -> "%s cannot fetch the issuer's keys%s, on %s%s".formatted(applications(),
+					first.subject.isEmpty() ? "" : " from " + first.subject, nodes, outcome());
 			case FIELD -> "%s loses a field of %s: %s".formatted(applications(), payload(first), first.subject);
 			case PAYLOAD -> "%s cannot decode %s on %s%s".formatted(applications(), payload(first), nodes, outcome());
 			case UNKNOWN_METHOD -> {

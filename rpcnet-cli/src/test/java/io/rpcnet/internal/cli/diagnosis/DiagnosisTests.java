@@ -907,6 +907,17 @@ class DiagnosisTests {
 	}
 
 	@Test
+	void missingKeysAreOneProblemOfAllMethods() {
+		Json lacking = served("b", "KEYS", "UNAVAILABLE", 1).with("subject", "https://id.example.com/keys");
+		assertThat(of(node("a", made("a", "b", "REMOTE", "UNAVAILABLE", 1)),
+				node("b", lacking, lacking.with("route", "b.other")))
+			.lines()).hasSize(2)
+			.first()
+			.asString()
+			.contains("b cannot fetch the issuer's keys from https://id.example.com/keys, on b");
+	}
+
+	@Test
 	void denialsBelongToTheCallerThatCannotRenewItsToken() {
 		assertThat(of(node("a", made("a", "b", "TOKEN", "UNAUTHENTICATED", 1)),
 				node("b", served("b", "DENIED", "UNAUTHENTICATED", 1)))
