@@ -251,7 +251,7 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	 * @param value Literal bearer token for calls. Using 'file' instead is safer. Set
 	 * only one token source.
 	 * @param file File that contains the bearer token for calls. It is read again every
-	 * five seconds. Set only one token source.
+	 * second. Set only one token source.
 	 * @param registration Name of Spring Security's OAuth 2.0 client registration whose
 	 * client credentials obtain tokens. Requires
 	 * 'spring-boot-starter-security-oauth2-client'. An 'OAuth2AccessTokenResponseClient'

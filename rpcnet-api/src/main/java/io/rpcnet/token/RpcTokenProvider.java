@@ -20,9 +20,13 @@ public interface RpcTokenProvider {
 	 * may block, and without the user or the context of any caller.
 	 * <p>
 	 * The client caches the token. It calls this method again after 80% of the remaining
-	 * lifetime of a JWT, and every 20 seconds for tokens of other kinds. If a server
-	 * rejects the token, the client calls this method immediately, at most once a minute.
-	 * Return a new token in that case. A Spring Cloud refresh also causes a call.
+	 * lifetime of a JWT. For a token without a known expiry, it calls this method every
+	 * second, so replace such a token a few seconds before it expires. If each call
+	 * returns a new token, the interval is 20 seconds instead.
+	 * <p>
+	 * If a server rejects the token, the client calls this method immediately, at most
+	 * once a minute. Return a new token in that case. A Spring Cloud refresh also causes
+	 * a call. After an error, the client pauses for a time that grows to ten seconds.
 	 * @return a bearer token, which may be emitted on any thread; an error if no token is
 	 * currently available
 	 */

@@ -21,6 +21,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.net.Backoff;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
 
@@ -34,10 +35,17 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	static final Duration LONGEST_WAIT = Duration.ofSeconds(10);
 
-	private static final Duration SOONEST = Duration.ofSeconds(1);
+	/**
+	 * Short enough for a source that replaces a token a few seconds before it expires.
+	 */
+	public static final Duration SOONEST = Duration.ofSeconds(1);
 
-	private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
+	/** The pauses after failures, in which neither calls nor renewals ask the source. */
+	private static final Duration FIRST_PAUSE = Duration.ofSeconds(2);
 
+	private static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
+
+	/** How often a source that issues tokens without an expiry time is asked. */
 	private static final Duration WITHOUT_END = Duration.ofSeconds(20);
 
 	/** Limits the requests to the issuer if every new token is also rejected. */
@@ -48,6 +56,8 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	private final Supplier<Mono<TokenText>> provider;
 
 	private final @Nullable Duration interval;
+
+	private final Duration whileUnchanged;
 
 	private final Supplier<String> delayAdvice;
 
@@ -66,6 +76,11 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private boolean suspended;
 
+	/** Whether the last response had another token than the one before it. */
+	private volatile boolean changed;
+
+	private volatile Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
+
 	/** When a rejected token was last replaced, as {@code System.nanoTime()}. */
 	private long replacedAt = System.nanoTime() - BETWEEN_REJECTIONS.toNanos();
 
@@ -77,14 +92,20 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	 * its expiry
 	 */
 	public CachedToken(String origin, Supplier<Mono<TokenText>> provider, @Nullable Duration interval) {
-		this(origin, provider, interval, () -> "");
+		this(origin, provider, interval, WITHOUT_END, () -> "");
 	}
 
-	CachedToken(String origin, Supplier<Mono<TokenText>> provider, @Nullable Duration interval,
+	/**
+	 * Create a cache without a token.
+	 * @param whileUnchanged how often to ask a provider that keeps a token without an
+	 * expiry time, instead of returning a new one for each request
+	 */
+	CachedToken(String origin, Supplier<Mono<TokenText>> provider, @Nullable Duration interval, Duration whileUnchanged,
 			Supplier<String> delayAdvice) {
 		this.origin = origin;
 		this.provider = provider;
 		this.interval = interval;
+		this.whileUnchanged = whileUnchanged;
 		this.delayAdvice = delayAdvice;
 	}
 
@@ -168,10 +189,9 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 				.map(this::keep)
 				.onErrorMap(this::failure)
 				.doOnSuccess((kept) -> forget())
-				// Keeps the failure for a moment, so that not every call asks a provider
-				// that fails
+				// Keeps the failure, so that not every call asks a provider that fails
 				.doOnError((failure) -> RpcScheduler.TIMERS.get()
-					.schedule(this::forget, SOONEST.toMillis(), TimeUnit.MILLISECONDS))
+					.schedule(this::retry, this.pauses.nextMillis(), TimeUnit.MILLISECONDS))
 				.cache();
 		}
 		return this.pending;
@@ -187,6 +207,11 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 		if (this.outdated) {
 			refresh();
 		}
+	}
+
+	private synchronized void retry() {
+		this.pending = null;
+		refresh();
 	}
 
 	// The cause may contain internal host names or the token: it is logged here, and not
@@ -208,6 +233,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 
 	private Version keep(TokenText read) {
 		this.lastFailure = null;
+		this.pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE);
 		Version before = this.version;
 		boolean same = before != null && before.token().equals(read.token());
 		// An issuer may extend the life of the same token
@@ -217,28 +243,32 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 		if (before != null && !same) {
 			before.successor().tryEmitValue(kept);
 		}
-		renewAfter(untilNextLook(read.end()));
+		boolean alwaysNew = this.changed && !same;
+		this.changed = !same;
+		renewAfter(untilNextLook(read.end(), alwaysNew));
 		return kept;
 	}
 
-	private Duration untilNextLook(@Nullable Instant end) {
+	private Duration untilNextLook(@Nullable Instant end, boolean alwaysNew) {
 		if (this.interval != null) {
 			return this.interval;
 		}
 		if (end == null) {
-			return WITHOUT_END;
+			return alwaysNew ? WITHOUT_END : this.whileUnchanged;
 		}
 		Duration most = Duration.between(Instant.now(), end).multipliedBy(4).dividedBy(5);
 		return (most.compareTo(SOONEST) > 0) ? most : SOONEST;
 	}
 
 	private synchronized void renewAfter(Duration time) {
-		if (this.suspended) {
+		if (this.suspended || this.renewal.isDisposed()) {
 			return;
 		}
+		// A failed request logs its failure, and schedules its retry
 		this.renewal.update(Mono.delay(time, RpcScheduler.TIMERS.get())
 			.then(Mono.defer(this::request))
-			.subscribe(null, (failure) -> renewAfter(AFTER_FAILURE)));
+			.onErrorComplete()
+			.subscribe());
 	}
 
 	/** Stop renewing the token, which may need a connection to its issuer. */

@@ -24,7 +24,7 @@ public final class ProviderTokens {
 	/** Create the cache for the tokens of a bean. */
 	public static CachedToken cache(String origin, Supplier<RpcTokenProvider> lookup) {
 		ProviderTokens tokens = new ProviderTokens(lookup);
-		return new CachedToken(origin, tokens::request, null, tokens::explainDelay);
+		return new CachedToken(origin, tokens::request, null, CachedToken.SOONEST, tokens::explainDelay);
 	}
 
 	private Mono<TokenText> request() {

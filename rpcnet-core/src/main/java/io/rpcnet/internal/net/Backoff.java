@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The delays before a node is connected to again. They grow until a connection has lasted
- * for a while. Thread-safe.
+ * Exponential delays with jitter. For a connection, they grow until it has lasted for a
+ * while. Thread-safe.
  */
 public final class Backoff {
 
@@ -21,11 +21,26 @@ public final class Backoff {
 
 	private static final Duration MAX_WHILE_DRAINING = Duration.ofSeconds(1);
 
+	private final Duration first;
+
+	private final Duration longest;
+
 	/** In milliseconds. */
-	private long next = FIRST.toMillis();
+	private long next;
 
 	/** In nanoseconds of {@code System.nanoTime()}; 0 before the first connection. */
 	private long openedAt;
+
+	/** Create the delays before a node is connected to again. */
+	public Backoff() {
+		this(FIRST, LONGEST);
+	}
+
+	public Backoff(Duration first, Duration longest) {
+		this.first = first;
+		this.longest = longest;
+		this.next = first.toMillis();
+	}
 
 	/**
 	 * Record that the node is connected.
@@ -40,7 +55,7 @@ public final class Backoff {
 	public synchronized void ends() {
 		// A server that accepts connections and closes them at once still fails
 		if (this.openedAt != 0 && System.nanoTime() - this.openedAt > PROBATION.toNanos()) {
-			this.next = FIRST.toMillis();
+			this.next = this.first.toMillis();
 		}
 	}
 
@@ -50,7 +65,7 @@ public final class Backoff {
 	 */
 	public synchronized long nextMillis() {
 		long millis = this.next;
-		this.next = Math.min(2 * millis, LONGEST.toMillis());
+		this.next = Math.min(2 * millis, this.longest.toMillis());
 		return ThreadLocalRandom.current().nextLong(millis / 2, millis + 1);
 	}
 

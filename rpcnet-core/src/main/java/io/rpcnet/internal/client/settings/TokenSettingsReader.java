@@ -60,8 +60,6 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 
 	private static final String JWT = "org.springframework.security.oauth2.jwt.Jwt";
 
-	private static final Duration FILE_INTERVAL = Duration.ofSeconds(5);
-
 	/**
 	 * Read the settings.
 	 * @param common the settings of all contracts, or null
@@ -159,7 +157,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 			return kept("'%s.value'".formatted(key), () -> Mono.just(value), Duration.ofDays(1));
 		}
 		if (token.file() != null) {
-			return kept("'%s.file'".formatted(key), new TokenFile(token.file()), FILE_INTERVAL);
+			return kept("'%s.file'".formatted(key), new TokenFile(token.file()), CachedToken.SOONEST);
 		}
 		if (token.registration() != null) {
 			return new CachedToken("'%s.registration'".formatted(key),
