@@ -99,12 +99,17 @@
  * The {@code cnf} attribute binds a token as the claim of a JWT does.</li>
  * <li>A converter bean runs for each call, with the introspector's cached principal.</li>
  * <li>A {@code BadOpaqueTokenException} rejects the token, as do the exceptions that
- * reject a JWT. Rejections are cached for ten seconds, and other failures for one second,
- * for up to 10,000 tokens.</li>
+ * reject a JWT. Rejections are cached for ten
+ * seconds, and other failures for a time that grows from one to ten seconds, for up to
+ * 10,000 tokens.</li>
  * <li>Unknown tokens of RPC calls, unknown tokens of the HTTP gateway, and known tokens
  * each have 16 concurrent introspections and a queue of 1,000. A token stays known until
  * it is rejected or expires, or without {@code exp} for four minutes after its cache
  * time. {@code max-failures-per-second} applies only to unknown tokens.</li>
+ * <li>If ten different tokens of one of these three groups fail in a row, the node backs
+ * off: until the issuer responds, it introspects one token of the group every one to five
+ * seconds, and fails the others with {@code UNAVAILABLE}. Two tokens suffice if a
+ * blocking introspector receives the status 429.</li>
  * <li>A voucher has the name and the authorities of the caller, but not the principal of
  * the application.</li>
  * </ul>

@@ -9,9 +9,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import com.nimbusds.jose.util.X509CertUtils;
 import org.junit.jupiter.api.AfterEach;
@@ -21,9 +25,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.http.HttpStatusCode;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.authentication.DisabledException;
 import org.springframework.security.authentication.TestingAuthenticationToken;
@@ -37,6 +43,7 @@ import org.springframework.security.oauth2.server.resource.introspection.OAuth2I
 import org.springframework.security.oauth2.server.resource.introspection.OAuth2IntrospectionException;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenAuthenticationConverter;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
+import org.springframework.web.client.HttpClientErrorException;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
@@ -74,6 +81,8 @@ class IntrospectedCallersTests {
 
 	private volatile RuntimeException failure;
 
+	private volatile Function<String, RuntimeException> failures = (token) -> null;
+
 	private TokenCallers callers;
 
 	@BeforeEach
@@ -103,8 +112,9 @@ class IntrospectedCallersTests {
 		if (token.contains("slow")) {
 			this.released.join();
 		}
-		if (this.failure != null) {
-			throw this.failure;
+		RuntimeException thrown = (this.failure != null) ? this.failure : this.failures.apply(token);
+		if (thrown != null) {
+			throw thrown;
 		}
 		if (!token.startsWith("ada")) {
 			throw new BadOpaqueTokenException("Inactive");
@@ -220,10 +230,77 @@ class IntrospectedCallersTests {
 	}
 
 	@Test
-	void limitDoesNotHideAnOutage() {
+	void outageIsNotBlamedOnInvalidTokens() {
 		this.failure = new OAuth2IntrospectionException("Down");
 		assertThat(flood("ada", 200)).containsOnly("UNAVAILABLE");
-		assertThat(this.introspections).hasValueBetween(50, 50 + 15);
+		assertThat(this.introspections).hasValueBetween(10, 10 + 15);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "503,1,6", "503,100,23", "429,100,15" })
+	void failingIssuerGetsOnlyProbesUntilItResponds(int status, int users, int requests) {
+		callEachSecond(users, 0, 30);
+		this.introspections.set(0);
+		this.failure = response(status);
+		assertThat(callEachSecond(users, 30, 60)).containsOnly("UNAVAILABLE");
+		assertThat(this.introspections.get()).isLessThanOrEqualTo(requests);
+		this.failure = null;
+		callEachSecond(users, 60, 70);
+		assertThat(callEachSecond(users, 70, 71)).containsOnly("Ada");
+	}
+
+	@Test
+	void issuerWithARateLimitGetsFewerRequestsThanWithoutIt() {
+		Set<Long> usedSeconds = ConcurrentHashMap.newKeySet();
+		this.failures = (token) -> usedSeconds.add(this.now.get() / 1000) ? null : response(429);
+		callEachSecond(100, 0, 30);
+		assertThat(this.introspections.get()).isLessThan(100);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 429, 500 })
+	void tokenThatMakesTheIssuerFailLocksNoOtherOut(int status) {
+		this.failures = (token) -> token.equals("poison") ? response(status) : null;
+		LongStream.rangeClosed(0, 3000).forEach((tick) -> callAt(100 * tick, "poison"));
+		assertThat(callAt(300_000, "ada")).isEqualTo("Ada");
+		for (long millis = 300_000; millis < 330_000; millis += 100) {
+			callAt(millis, "poison");
+			assertThat(callAt(millis, "ada" + millis)).isEqualTo("Ada");
+		}
+	}
+
+	@Test
+	void tokenThatMakesTheIssuerFailDoesNotProlongAnOutage() {
+		this.failure = response(503);
+		flood("ada", 10);
+		this.failure = null;
+		this.failures = (token) -> token.equals("poison") ? response(500) : null;
+		LongStream.range(0, 200).forEach((tick) -> {
+			callAt(100 * tick, "poison");
+			callAt(100 * tick, "ada");
+		});
+		assertThat(callAt(20_000, "ada")).isEqualTo("Ada");
+	}
+
+	@Test
+	void unknownTokensThatMakeTheIssuerFailLockNoKnownOneOut() {
+		callAt(0, "ada");
+		this.now.set(30_000);
+		this.failures = (token) -> token.startsWith("poison") ? response(500) : null;
+		flood("poison", 100);
+		assertThat(callAt(30_000, "ada")).isEqualTo("Ada");
+	}
+
+	private Set<String> callEachSecond(int users, int from, int to) {
+		return IntStream.range(from * users, to * users)
+			.mapToObj((call) -> callAt(1000L * call / users, "ada" + call % users))
+			.collect(Collectors.toSet());
+	}
+
+	// As Spring Security's introspectors report it
+	private static RuntimeException response(int status) {
+		return new OAuth2IntrospectionException("Failed",
+				HttpClientErrorException.create(HttpStatusCode.valueOf(status), "", null, null, null));
 	}
 
 	@Test

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.security.introspection;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.X509Certificate;
 import java.util.Base64;
@@ -16,6 +17,8 @@ import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.jwt.RecentFailures;
 import io.rpcnet.internal.security.TokenFailures;
 import io.rpcnet.internal.security.TokenVerifier;
 import io.rpcnet.internal.security.VerifiedToken;
@@ -46,7 +49,8 @@ final class IntrospectingVerifier implements TokenVerifier {
 
 	private final Map<Purpose, IntrospectionLimit> limits = new EnumMap<>(Purpose.class);
 
-	private final FailedTokens failed = new FailedTokens();
+	/** An outage is also kept per token, because one token may be its cause. */
+	private final RecentFailures<Failure> failed = new RecentFailures<>();
 
 	/**
 	 * Create a verifier.
@@ -75,13 +79,16 @@ final class IntrospectingVerifier implements TokenVerifier {
 		if (this.jwts != null && hasJwtHeader(token)) {
 			return this.jwts.verify(token, certificate, purpose);
 		}
-		RpcException failure = PRINTABLE.matcher(token.reveal()).matches()
-				? this.failed.find(token.sha256(), this.clock.getAsLong()) : TokenFailures.inactive();
-		if (failure != null) {
-			return Mono.error(failure);
+		if (!PRINTABLE.matcher(token.reveal()).matches()) {
+			return Mono.error(TokenFailures.inactive());
+		}
+		ByteBuffer hash = token.sha256();
+		Failure recent = this.failed.find(hash, this.clock.getAsLong());
+		if (recent != null) {
+			return Mono.error(new RpcException(recent.status(), recent.message()));
 		}
 		return Objects.requireNonNull(this.limits.get(purpose))
-			.run(() -> introspect(token))
+			.run(hash, () -> introspect(token))
 			.timeout(Introspector.TIMEOUT, Mono.error(() -> timedOut(token)), RpcScheduler.TIMERS.get());
 	}
 
@@ -112,7 +119,13 @@ final class IntrospectingVerifier implements TokenVerifier {
 	}
 
 	private RpcException remember(BearerToken token, RpcException failure) {
-		this.failed.add(token.sha256(), failure, this.clock.getAsLong());
+		Failure kept = new Failure(failure.status(), String.valueOf(failure.getMessage()));
+		if (TokenFailures.rejectsToken(failure)) {
+			this.failed.addRejection(token.sha256(), kept, this.clock.getAsLong());
+		}
+		else {
+			this.failed.addOutage(token.sha256(), kept, this.clock.getAsLong());
+		}
 		return failure;
 	}
 
@@ -145,6 +158,10 @@ final class IntrospectingVerifier implements TokenVerifier {
 		if (this.jwts != null) {
 			this.jwts.close();
 		}
+	}
+
+	private record Failure(RpcStatus status, String message) {
+
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.security.introspection;
 
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -35,6 +36,8 @@ final class IntrospectionLimit implements AutoCloseable {
 
 	private final LongSupplier clock;
 
+	private final IssuerBackoff backoff = new IssuerBackoff();
+
 	private long windowStart;
 
 	private long failures;
@@ -57,49 +60,70 @@ final class IntrospectionLimit implements AutoCloseable {
 	/**
 	 * Run a blocking introspection. Cancelling removes it from the queue, but does not
 	 * interrupt it.
+	 * @param hash the hash of its token
 	 */
-	<T> Mono<T> run(Supplier<T> introspection) {
+	<T> Mono<T> run(ByteBuffer hash, Supplier<T> introspection) {
 		return Mono.defer(() -> {
 			requireBudget();
 			CompletableFuture<T> result = new CompletableFuture<>();
-			Runnable task = () -> complete(result, introspection);
+			Runnable task = () -> complete(result, hash, introspection);
 			this.pool.execute(task);
 			return Mono.fromFuture(result).doOnCancel(() -> this.pool.remove(task));
 		}).onErrorMap(RejectedExecutionException.class, (full) -> TokenFailures.overloaded());
 	}
 
-	private <T> void complete(CompletableFuture<T> result, Supplier<T> introspection) {
+	private <T> void complete(CompletableFuture<T> result, ByteBuffer hash, Supplier<T> introspection) {
 		try {
-			// Other introspections may have failed while this one was waiting
-			requireBudget();
-			result.complete(countingFailure(introspection));
+			start();
+			result.complete(countingOutcome(hash, introspection));
 		}
 		catch (RuntimeException ex) {
 			result.completeExceptionally(ex);
 		}
 	}
 
-	private <T> T countingFailure(Supplier<T> introspection) {
+	private synchronized void start() {
+		// Other introspections may have failed while this one was waiting
+		requireBudget();
+		this.backoff.started(this.clock.getAsLong());
+	}
+
+	private <T> T countingOutcome(ByteBuffer hash, Supplier<T> introspection) {
 		try {
-			return introspection.get();
+			T found = introspection.get();
+			countSuccess();
+			return found;
 		}
 		catch (RpcException ex) {
-			count(ex);
+			countFailure(hash, ex);
 			throw ex;
 		}
 	}
 
-	private synchronized void count(RpcException failure) {
+	private synchronized void countSuccess() {
+		this.backoff.responded();
+	}
+
+	private synchronized void countFailure(ByteBuffer hash, RpcException failure) {
 		advanceWindow();
 		this.failures++;
 		this.outage = !TokenFailures.rejectsToken(failure);
+		if (this.outage) {
+			this.backoff.failed(hash, failure instanceof Introspector.Throttled, this.clock.getAsLong());
+		}
+		else {
+			this.backoff.responded();
+		}
 	}
 
 	private synchronized void requireBudget() {
 		advanceWindow();
-		if (this.failures >= this.maxFailures) {
-			throw this.outage ? TokenFailures.introspectionUnavailable() : new RpcException(
-					RpcStatus.RESOURCE_EXHAUSTED,
+		boolean exceeded = this.failures >= this.maxFailures;
+		if (this.backoff.isPaused(this.clock.getAsLong()) || (exceeded && this.outage)) {
+			throw TokenFailures.introspectionUnavailable();
+		}
+		if (exceeded) {
+			throw new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 					"Too many invalid tokens have arrived, the limit set by '" + MAX_FAILURES + "': try again later.");
 		}
 	}

@@ -20,9 +20,11 @@ import org.springframework.security.oauth2.server.resource.introspection.OpaqueT
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
 import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenAuthenticationConverter;
 import org.springframework.security.oauth2.server.resource.introspection.ReactiveOpaqueTokenIntrospector;
+import org.springframework.web.client.HttpClientErrorException;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.security.TokenFailures;
 import io.rpcnet.internal.wire.BearerToken;
 
@@ -93,8 +95,18 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 			throw TokenFailures.inactive();
 		}
 		catch (Throwable ex) {
-			throw TokenFailures.ofIntrospection(ex, token);
+			RpcException failure = TokenFailures.ofIntrospection(ex, token);
+			throw Causes.include(ex, HttpClientErrorException.TooManyRequests.class) ? new Throttled(failure) : failure;
 		}
+	}
+
+	/** The failure of a request to which the issuer has responded with 429. */
+	static final class Throttled extends RpcException {
+
+		private Throttled(RpcException failure) {
+			super(failure.status(), String.valueOf(failure.getMessage()));
+		}
+
 	}
 
 	/**
