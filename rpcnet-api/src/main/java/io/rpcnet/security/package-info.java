@@ -99,7 +99,8 @@
  * The {@code cnf} attribute binds a token as the claim of a JWT does.</li>
  * <li>A converter bean runs for each call, with the introspector's cached principal.</li>
  * <li>A {@code BadOpaqueTokenException} rejects the token, as do the exceptions that
- * reject a JWT. Rejections are cached for ten
+ * reject a JWT. So does a {@code token_type} attribute other than {@code Bearer},
+ * {@code DPoP}, or {@code access_token} and its URN. Rejections are cached for ten
  * seconds, and other failures for a time that grows from one to ten seconds, for up to
  * 10,000 tokens.</li>
  * <li>Unknown tokens of RPC calls, unknown tokens of the HTTP gateway, and known tokens

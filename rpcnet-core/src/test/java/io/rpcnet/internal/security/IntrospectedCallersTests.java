@@ -36,6 +36,7 @@ import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
@@ -301,6 +302,17 @@ class IntrospectedCallersTests {
 	private static RuntimeException response(int status) {
 		return new OAuth2IntrospectionException("Failed",
 				HttpClientErrorException.create(HttpStatusCode.valueOf(status), "", null, null, null));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Bearer,Ada", "bearer,Ada", "DPoP,Ada", "access_token,Ada",
+			"urn:ietf:params:oauth:token-type:access_token,Ada", "refresh_token,UNAUTHENTICATED",
+			"Refresh,UNAUTHENTICATED", "ID,UNAUTHENTICATED", "N_A,UNAUTHENTICATED" })
+	void onlyAnAccessTokenAuthenticates(String type, String expected) {
+		this.attributes.put("token_type", type);
+		assertThat(callAt(0, "ada")).isEqualTo(expected);
+		this.attributes.put("token_type", new OAuth2AccessToken.TokenType(type));
+		assertThat(callAt(0, "ada-typed")).isEqualTo(expected);
 	}
 
 	@Test

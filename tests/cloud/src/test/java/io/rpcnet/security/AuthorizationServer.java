@@ -1,6 +1,9 @@
 package io.rpcnet.security;
 
+import java.time.Instant;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -12,6 +15,13 @@ import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.crypto.bcrypt.BCryptPasswordEncoder;
 import org.springframework.security.crypto.password.PasswordEncoder;
 import org.springframework.security.oauth2.core.AuthorizationGrantType;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
+import org.springframework.security.oauth2.core.OAuth2RefreshToken;
+import org.springframework.security.oauth2.core.oidc.OidcIdToken;
+import org.springframework.security.oauth2.server.authorization.InMemoryOAuth2AuthorizationService;
+import org.springframework.security.oauth2.server.authorization.OAuth2Authorization;
+import org.springframework.security.oauth2.server.authorization.OAuth2AuthorizationCode;
+import org.springframework.security.oauth2.server.authorization.OAuth2AuthorizationService;
 import org.springframework.security.oauth2.server.authorization.client.InMemoryRegisteredClientRepository;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClient;
 import org.springframework.security.oauth2.server.authorization.client.RegisteredClientRepository;
@@ -37,6 +47,8 @@ class AuthorizationServer {
 
 	private final Environment environment;
 
+	private final OAuth2AuthorizationService authorizations = new InMemoryOAuth2AuthorizationService();
+
 	volatile boolean unavailable;
 
 	AuthorizationServer(Environment environment) {
@@ -55,6 +67,23 @@ class AuthorizationServer {
 			.readTree(post("token", "grant_type=client_credentials&scope=" + scope))
 			.get("access_token")
 			.asString();
+	}
+
+	/** Store the tokens of a user's login, each with the {@code read} scope. */
+	void logIn(String access, String refresh, String id, String code) {
+		Instant now = Instant.now();
+		Instant end = now.plusSeconds(3600);
+		Map<String, Object> claims = Map.of("sub", "ada", "scope", Set.of("read"));
+		Consumer<Map<String, Object>> metadata = (all) -> all.put(OAuth2Authorization.Token.CLAIMS_METADATA_NAME,
+				claims);
+		this.authorizations.save(OAuth2Authorization.withRegisteredClient(client(SECRET))
+			.principalName("ada")
+			.authorizationGrantType(AuthorizationGrantType.AUTHORIZATION_CODE)
+			.token(new OAuth2AccessToken(OAuth2AccessToken.TokenType.BEARER, access, now, end), metadata)
+			.token(new OAuth2RefreshToken(refresh, now, end), metadata)
+			.token(new OidcIdToken(id, now, end, claims), metadata)
+			.token(new OAuth2AuthorizationCode(code, now, end), metadata)
+			.build());
 	}
 
 	void revoke(String token) {
@@ -99,15 +128,24 @@ class AuthorizationServer {
 
 	@Bean
 	RegisteredClientRepository clients(PasswordEncoder encoder) {
-		return new InMemoryRegisteredClientRepository(RegisteredClient.withId("ada")
+		return new InMemoryRegisteredClientRepository(client(encoder.encode(SECRET)));
+	}
+
+	private static RegisteredClient client(String secret) {
+		return RegisteredClient.withId("ada")
 			.clientId("ada")
-			.clientSecret(encoder.encode(SECRET))
+			.clientSecret(secret)
 			.authorizationGrantType(AuthorizationGrantType.CLIENT_CREDENTIALS)
 			.scope("read")
 			.scope("bound")
 			.scope("certified")
 			.tokenSettings(TokenSettings.builder().accessTokenFormat(OAuth2TokenFormat.REFERENCE).build())
-			.build());
+			.build();
+	}
+
+	@Bean
+	OAuth2AuthorizationService authorizations() {
+		return this.authorizations;
 	}
 
 	@Bean

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.restclient.RestTemplateBuilder;
 import org.springframework.boot.security.oauth2.server.resource.autoconfigure.OAuth2ResourceServerProperties;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -27,16 +26,18 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.annotation.Order;
 import org.springframework.http.MediaType;
+import org.springframework.http.client.SimpleClientHttpRequestFactory;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.core.OAuth2AccessToken;
+import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
+import org.springframework.security.oauth2.server.resource.introspection.BadOpaqueTokenException;
 import org.springframework.security.oauth2.server.resource.introspection.OpaqueTokenIntrospector;
-import org.springframework.security.oauth2.server.resource.introspection.SpringOpaqueTokenIntrospector;
+import org.springframework.security.oauth2.server.resource.introspection.RestClientOpaqueTokenIntrospector;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.web.client.RestClient;
-import org.springframework.web.client.RestTemplate;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RequiresPermission;
@@ -163,6 +164,15 @@ class OpaqueTokenTests {
 		issuer.revoke(token);
 		await().atMost(SOON).untilAsserted(() -> assertThat(overRpc(token)).containsOnly("UNAUTHENTICATED"));
 		assertThat(overHttp(token)).containsOnly(401);
+	}
+
+	@Test
+	void introspectorOfTheGuideAcceptsOnlyAccessTokens() {
+		issuer.logIn("access", "refresh", "id", "code");
+		// The director has that introspector, and verifies the tokens for the kiosk
+		assertThat(as("access", kiosk::who)).isEqualTo("ada");
+		assertThat(Stream.of("refresh", "id", "code").map((token) -> as(token, kiosk::who)))
+			.containsOnly("UNAUTHENTICATED");
 	}
 
 	@Test
@@ -308,15 +318,27 @@ class OpaqueTokenTests {
 
 		// tag::introspector[]
 		@Bean
-		OpaqueTokenIntrospector introspector(RestTemplateBuilder builder, OAuth2ResourceServerProperties properties) {
+		OpaqueTokenIntrospector introspector(OAuth2ResourceServerProperties properties) {
 			OAuth2ResourceServerProperties.Opaquetoken endpoint = properties.getOpaquetoken();
 			String id = URLEncoder.encode(endpoint.getClientId(), StandardCharsets.UTF_8);
 			String secret = URLEncoder.encode(endpoint.getClientSecret(), StandardCharsets.UTF_8);
-			RestTemplate client = builder.basicAuthentication(id, secret)
-				.connectTimeout(Duration.ofSeconds(2))
-				.readTimeout(Duration.ofSeconds(5))
+			SimpleClientHttpRequestFactory requests = new SimpleClientHttpRequestFactory();
+			requests.setConnectTimeout(Duration.ofSeconds(2));
+			requests.setReadTimeout(Duration.ofSeconds(5));
+			RestClient client = RestClient.builder()
+				.requestFactory(requests)
+				.defaultHeaders((headers) -> headers.setBasicAuth(id, secret))
 				.build();
-			return new SpringOpaqueTokenIntrospector(endpoint.getIntrospectionUri(), client);
+			OpaqueTokenIntrospector delegate = new RestClientOpaqueTokenIntrospector(endpoint.getIntrospectionUri(),
+					client);
+			return (token) -> {
+				OAuth2AuthenticatedPrincipal principal = delegate.introspect(token);
+				// Spring Authorization Server reports a type only for access tokens
+				if (principal.getAttribute("token_type") == null) {
+					throw new BadOpaqueTokenException("Not an access token");
+				}
+				return principal;
+			};
 		}
 		// end::introspector[]
 

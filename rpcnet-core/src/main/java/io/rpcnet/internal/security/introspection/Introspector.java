@@ -7,10 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.ProviderManager;
 import org.springframework.security.core.Authentication;
+import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
 import org.springframework.security.oauth2.server.resource.authentication.BearerTokenAuthenticationToken;
 import org.springframework.security.oauth2.server.resource.authentication.OpaqueTokenAuthenticationProvider;
@@ -24,7 +26,9 @@ import org.springframework.web.client.HttpClientErrorException;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Causes;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.TokenFailures;
 import io.rpcnet.internal.wire.BearerToken;
 
@@ -43,6 +47,10 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 
 	/** How long a call waits for an introspection. */
 	static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	/** The types of RFC 6750 and RFC 9449, and the names in RFC 7009 and RFC 8693. */
+	private static final Pattern ACCESS_TOKEN = Pattern
+		.compile("(?i)Bearer|DPoP|(urn:ietf:params:oauth:token-type:)?access_token");
 
 	static Introspector blocking(OpaqueTokenIntrospector introspector,
 			@Nullable OpaqueTokenAuthenticationConverter converter) {
@@ -75,6 +83,7 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 	 */
 	Introspected authenticate(BearerToken token) {
 		OAuth2AuthenticatedPrincipal principal = require(token, () -> this.principals.apply(token.reveal()));
+		requireAccessToken(principal.getAttributes().get("token_type"));
 		return new Introspected(convert(token, principal), principal);
 	}
 
@@ -97,6 +106,17 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 		catch (Throwable ex) {
 			RpcException failure = TokenFailures.ofIntrospection(ex, token);
 			throw Causes.include(ex, HttpClientErrorException.TooManyRequests.class) ? new Throttled(failure) : failure;
+		}
+	}
+
+	// Issuers also report refresh tokens and ID tokens as active
+	private static void requireAccessToken(@Nullable Object type) {
+		Object name = (type instanceof OAuth2AccessToken.TokenType known) ? known.getValue() : type;
+		if (name != null && !ACCESS_TOKEN.matcher(name.toString()).matches()) {
+			throw new RpcException(RpcStatus.UNAUTHENTICATED,
+					("The token is not accepted: its 'token_type' is '%s'. Send an access token. If it is one, "
+							+ "the introspector of the server must report the type 'Bearer'.")
+						.formatted(Printable.text(name)));
 		}
 	}
 
