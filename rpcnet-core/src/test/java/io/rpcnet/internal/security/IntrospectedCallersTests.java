@@ -276,11 +276,11 @@ class IntrospectedCallersTests {
 		flood("ada", 10);
 		this.failure = null;
 		this.failures = (token) -> token.equals("poison") ? response(500) : null;
-		LongStream.range(0, 200).forEach((tick) -> {
+		LongStream.range(0, 250).forEach((tick) -> {
 			callAt(100 * tick, "poison");
 			callAt(100 * tick, "ada");
 		});
-		assertThat(callAt(20_000, "ada")).isEqualTo("Ada");
+		assertThat(callAt(25_000, "ada")).isEqualTo("Ada");
 	}
 
 	@Test
