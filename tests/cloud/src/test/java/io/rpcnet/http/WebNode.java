@@ -30,7 +30,7 @@ record WebNode(int port, String basePath) {
 		return new SpringApplicationBuilder(sources).web(type)
 			.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.server.address=127.0.0.1",
 					"rpcnet.server.port=0", "rpcnet.client.timeout=1m", "rpcnet.cluster.address=127.0.0.1",
-					"rpcnet.cluster.port=0");
+					"rpcnet.cluster.port=0", "rpcnet.warnings.ignore=bypassed-filter-chain");
 	}
 
 	static WebNode of(ApplicationContext application, String basePath) {

@@ -32,7 +32,8 @@ abstract class Deployment implements AutoCloseable {
 	private static final String MAIL = "rpcnet.client.contracts.[stopping.Mail].";
 
 	final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("rpcnet.client.wait-for-worker=50s", "rpcnet.client.timeout=50s");
+		.properties("rpcnet.client.wait-for-worker=50s", "rpcnet.client.timeout=50s",
+				"rpcnet.security.default-rule=permit");
 
 	private final List<Relay> relays = new ArrayList<>();
 

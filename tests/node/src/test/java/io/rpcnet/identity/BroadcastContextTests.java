@@ -62,7 +62,8 @@ class BroadcastContextTests {
 			(users) -> Mono.fromCallable(() -> users.blocking(null)));
 
 	@RegisterExtension
-	private static final NodesExtension workers = NodesExtension.withFixedMembership();
+	private static final NodesExtension workers = NodesExtension.withFixedMembership()
+		.properties("rpcnet.security.default-rule=permit");
 
 	private static ConfigurableApplicationContext worker;
 

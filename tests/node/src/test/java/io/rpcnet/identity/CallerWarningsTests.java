@@ -59,7 +59,8 @@ class CallerWarningsTests {
 
 	@RegisterExtension
 	private final NodesExtension encrypted = NodesExtension.withTls()
-		.properties("rpcnet.client.wait-for-worker=1m", "rpcnet.client.timeout=1m", "rpcnet.client.token.relay=true");
+		.properties("rpcnet.client.wait-for-worker=1m", "rpcnet.client.timeout=1m", "rpcnet.client.token.relay=true",
+				"rpcnet.security.default-rule=permit");
 
 	@ParameterizedTest
 	@ValueSource(classes = { Client.class, Service.class })

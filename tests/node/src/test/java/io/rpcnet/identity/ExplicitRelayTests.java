@@ -172,7 +172,8 @@ class ExplicitRelayTests {
 				(builder) -> builder.web(WebApplicationType.REACTIVE)
 					.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.dev.enabled=true",
 							"rpcnet.dev.directory=" + nodes.newDirectory(), "rpcnet.client.timeout=1m",
-							"rpcnet.client.wait-for-worker=1m", "rpcnet.client.token.relay=true"),
+							"rpcnet.client.wait-for-worker=1m", "rpcnet.client.token.relay=true",
+							"rpcnet.security.default-rule=permit"),
 				arguments);
 	}
 

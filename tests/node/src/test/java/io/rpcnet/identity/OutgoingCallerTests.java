@@ -108,7 +108,8 @@ class OutgoingCallerTests {
 	private static volatile RpcClientInterceptor outermost;
 
 	@RegisterExtension
-	private static final NodesExtension nodes = NodesExtension.withTls();
+	private static final NodesExtension nodes = NodesExtension.withTls()
+		.properties("rpcnet.security.default-rule=permit");
 
 	private static Application app;
 

@@ -59,7 +59,7 @@ class Shop implements WebMvcConfigurer {
 					.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.dev.enabled=true",
 							"rpcnet.dev.directory=" + nodes.newDirectory(), "rpcnet.client.timeout=1m",
 							"rpcnet.client.wait-for-worker=1m", "rpcnet.http.contracts=identity.*",
-							"rpcnet.client.token.relay=true",
+							"rpcnet.client.token.relay=true", "rpcnet.security.default-rule=permit",
 							"rpcnet.client.contracts[identity.ExplicitBank].token.relay-from=explicit"),
 				arguments);
 	}

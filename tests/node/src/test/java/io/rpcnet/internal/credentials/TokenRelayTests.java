@@ -66,7 +66,8 @@ class TokenRelayTests {
 	private static final TestIssuer issuer = new TestIssuer();
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.withFixedMembership();
+	private final NodesExtension nodes = NodesExtension.withFixedMembership()
+		.properties("rpcnet.security.default-rule=permit");
 
 	private String[] tls;
 

@@ -37,7 +37,7 @@ class CallerTests {
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.standalone()
-		.properties("rpcnet.server.handlers.max-threads=1");
+		.properties("rpcnet.server.handlers.max-threads=1", "rpcnet.security.default-rule=permit");
 
 	private static TestIssuer issuer;
 

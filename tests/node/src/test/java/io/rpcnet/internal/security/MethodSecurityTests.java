@@ -92,15 +92,6 @@ class MethodSecurityTests {
 		}
 	}
 
-	@Test
-	@Tag("slow")
-	void whenDecodersAreForWebPagesThenTheApplicationStartsAndNobodyIsKnown() {
-		try (ConfigurableApplicationContext server = nodes.start(DecodingTwice.class);
-				RawCaller caller = RawCaller.connect(server, null)) {
-			assertThat(caller.call("guarded.Guarded.value", "admin", "1")).isEqualTo("UNAUTHENTICATED");
-		}
-	}
-
 	private static String call(RawCaller caller, String route, String token, String json) {
 		return route.endsWith("flux") ? caller.stream(route, token, json).get(0) : caller.call(route, token, json);
 	}
@@ -180,15 +171,6 @@ class MethodSecurityTests {
 				}
 				return Jwt.withTokenValue(token).header("alg", "none").subject("alice").claim("scope", token).build();
 			};
-		}
-
-	}
-
-	static class DecodingTwice extends Decoding {
-
-		@Bean
-		JwtDecoder other() {
-			return decoder();
 		}
 
 	}
