@@ -161,6 +161,7 @@ public final class CallGateAutoConfiguration {
 				&& (!server.ssl().enabled() || server.ssl().clientAuth() == ClientAuth.NONE)) {
 			rules.requireNoImpliedRule();
 		}
+		gate.checkVouchers();
 		return gate;
 	}
 

@@ -418,11 +418,12 @@ public enum StartupWarning {
 	UNUSABLE_TYPE,
 
 	/**
-	 * RPC calls may skip token checks of a filter chain, or use an introspector without a
-	 * timeout. An error if they certainly skip the application's own code.
+	 * RPC calls may skip the token checks of a filter chain or of an attached worker, or
+	 * use an introspector without a timeout. An error if they skip the application's own
+	 * checks.
 	 * <p>
-	 * Fix: Declare the decoder, introspector or converter as a bean, and give an
-	 * introspector timeouts.
+	 * Fix: Declare the decoder, introspector or converter as a bean, or move it to the
+	 * directors. Give an introspector timeouts.
 	 */
 	UNVERIFIED_TOKENS,
 

@@ -100,6 +100,11 @@ public final class JwtVerifier implements TokenVerifier {
 	}
 
 	@Override
+	public boolean isCustomized() {
+		return this.ofApplication || !readsDefaultClaims();
+	}
+
+	@Override
 	public void close() {
 		this.threads.dispose();
 		this.recheckThreads.dispose();

@@ -105,6 +105,10 @@ public final class TokenCallers implements AutoCloseable {
 		return token.length() > 0 && token.length() <= MAX_LENGTH && this.verifier.introspects(token);
 	}
 
+	boolean isCustomized() {
+		return this.verifier.isCustomized();
+	}
+
 	boolean readsDefaultClaims() {
 		return this.verifier.readsDefaultClaims();
 	}

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.security;
 
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +14,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.thread.ArrivalOrder;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -44,8 +44,6 @@ public final class TokenGate implements CallGate {
 	private final boolean hasIssuer;
 
 	private final boolean attached;
-
-	private final AtomicBoolean voucherReported = new AtomicBoolean();
 
 	private volatile Settings settings;
 
@@ -153,13 +151,13 @@ public final class TokenGate implements CallGate {
 		return (this.tokens != null) ? new TokenVouchers(this.tokens, this.hasIssuer) : VoucherSource.WITHOUT_ISSUER;
 	}
 
-	// Only the first voucher shows that a director withholds tokens
-	private void warnIfConverterIsBypassed() {
-		if (verifiesTokens() && !readsDefaultClaims() && !this.voucherReported.getAndSet(true)) {
-			LoggerFactory.getLogger(TokenGate.class)
-				.warn("A director withholds tokens, so the JWT converter, validators and claim mapping of this worker "
-						+ "do not apply to its calls. Configure them on the director, or set "
-						+ "'rpcnet.director.withhold-tokens' to false there");
+	/** Report the checks of an attached worker that its calls bypass with a voucher. */
+	public void checkVouchers() {
+		if (this.attached && this.tokens != null && this.tokens.isCustomized()) {
+			StartupWarning.UNVERIFIED_TOKENS.failFor("attach-to",
+					"Directors withhold tokens from this attached worker by default, so its decoder, introspector, "
+							+ "converter, validators and claim mapping would not apply. Move them to the directors. "
+							+ "Or set 'rpcnet.director.withhold-tokens' to false there, and acknowledge this problem");
 		}
 	}
 
@@ -218,7 +216,6 @@ public final class TokenGate implements CallGate {
 				known = isOfDirector() ? Vouched.read(now, voucher)
 						: new Vouched(now, voucher, OF_UNKNOWN_DIRECTOR, null);
 				this.lastVouched = known;
-				warnIfConverterIsBypassed();
 			}
 			Voucher.Rejection rejection = known.rejection();
 			if (known.caller() == OF_UNKNOWN_DIRECTOR) {

@@ -32,6 +32,13 @@ public interface TokenVerifier extends AutoCloseable {
 	/** Return whether permissions come from the default claims of JWTs. */
 	boolean readsDefaultClaims();
 
+	/**
+	 * Return whether more than an issuer's keys and standard claims decide on a caller.
+	 */
+	default boolean isCustomized() {
+		return true;
+	}
+
 	@Override
 	void close();
 

@@ -226,17 +226,12 @@ class WithheldTokensTests {
 	}
 
 	@Test
-	void workerWarnsOnceThatItsOwnMappingOfTokensIsBypassed(CapturedOutput output) {
-		try (ConfigurableApplicationContext worker = run(Worker.class, "stall",
-				"--rpcnet.node.attach-to=" + rpc(withholding), BY_IDENTITY, TRUSTING,
-				"--spring.security.oauth2.resourceserver.jwt.authorities-claim-name=groups")) {
-			await().atMost(SOON).until(() -> worker.getBean(RpcServer.class).connections() > 0);
-			for (String user : List.of("alice", "bob")) {
-				vault("till").open().contextWrite(at("stall", token(user, "vault:open"))).block(SOON);
-			}
-			assertThat(output).containsOnlyOnce("Configure them on the director");
-		}
-		awaitDeparture("stall");
+	void workerWhoseOwnMappingOfTokensWouldBeBypassedFailsToStart() {
+		assertThatException()
+			.isThrownBy(() -> run(Worker.class, "mapping", "--rpcnet.node.attach-to=" + rpc(withholding),
+					"--spring.security.oauth2.resourceserver.jwt.authorities-claim-name=groups"))
+			.havingRootCause()
+			.withMessageContainingAll("Move them to the directors", "[unverified-tokens:attach-to]");
 	}
 
 	@Test
