@@ -16,7 +16,7 @@ import io.rpcnet.internal.security.review.AccessReport.ChainTokenCheck;
 
 /**
  * Finds an application's security filter chains, and the filters that it has added to
- * them. The {@code bypassed-filter-chain} warning covers Spring Security's own filters.
+ * them. The {@code bypassed-filter-chain} check covers Spring Security's own filters.
  *
  * @param beans the beans of the application
  */
