@@ -112,6 +112,7 @@ class PolicyRefreshTests {
 		Path guide = Files.writeString(directory.resolve(name + ".yml"),
 				Files.readString(DOCS.resolve("yaml/refresh.yml")).replace("/etc/policies", volume.toString()));
 		return new SpringApplicationBuilder(Base.class, application).web(WebApplicationType.NONE)
+			.properties("rpcnet.warnings.ignore=bypassed-filter-chain")
 			.properties("spring.config.additional-location=file:" + guide, "spring.application.name=" + name,
 					"rpcnet.node.label=" + name, "rpcnet.node.tags.run=${random.uuid}", "rpcnet.dev.enabled=true",
 					"rpcnet.dev.directory=" + directory.resolve("dev"), "rpcnet.server.address=127.0.0.1",
