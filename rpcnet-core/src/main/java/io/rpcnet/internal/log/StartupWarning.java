@@ -21,8 +21,8 @@ import org.slf4j.helpers.MessageFormatter;
 public enum StartupWarning {
 
 	/**
-	 * A client has no trust store, and does not verify the host names of all its servers.
-	 * It would accept any certificate from a public certificate authority (CA).
+	 * Error: a client has no trust store, and does not verify the host names of all its
+	 * servers. It would accept any certificate from a public certificate authority (CA).
 	 * <p>
 	 * Fix: Add a trust store to the SSL bundle, or set
 	 * {@code rpcnet.client.ssl.peer-identities}.
