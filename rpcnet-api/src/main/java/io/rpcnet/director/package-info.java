@@ -59,10 +59,11 @@
  * token, or the token of a call to a built-in service.
  * <p>
  * The director's properties and converters determine the name and permissions in a
- * voucher, so the worker needs no issuer. The worker's {@code rpcnet.security.identities}
- * grants such a caller nothing, and its access rules, including {@code PreAuthorize}
- * annotations, see no other claims. If the director rejects the token, the call fails
- * with the director's reason.
+ * voucher, so the worker needs no issuer. If it sets {@code issuer-uri} or
+ * {@code audiences}, it rejects the vouchers of JWTs that do not match. The worker's
+ * {@code rpcnet.security.identities} grants such a caller nothing, and its access rules,
+ * including {@code PreAuthorize} annotations, see no other claims. If the director
+ * rejects the token, the call fails with the director's reason.
  * <p>
  * A worker ignores the voucher if it has neither verified the director's host name nor
  * lists the director in {@code rpcnet.security.directors}. The call then fails, unless

@@ -83,9 +83,11 @@
  * times do not apply to the keys of a decoder bean.
  * <p>
  * A token with an unknown key waits up to two seconds for the refresh, and fails with
- * {@code UNAVAILABLE} until a refresh succeeds. The log and {@code rpcnet why} name the
- * address of the keys, but the caller does not receive it. After any decoder has failed
- * to fetch a key, it gets no tokens with that key for a time that grows to ten seconds.
+ * {@code UNAVAILABLE} until a refresh succeeds. Until the next refresh is allowed, a key
+ * that is still unknown then gives {@code UNAUTHENTICATED}. The log and
+ * {@code rpcnet why} name the address of the keys, but the caller does not receive it.
+ * After any decoder has failed to fetch a key, it gets no tokens with that key for a time
+ * that grows to ten seconds.
  * <h2>Opaque tokens</h2>
  * <p>
  * An introspector bean applies unless its {@code defaultCandidate} is false. A web

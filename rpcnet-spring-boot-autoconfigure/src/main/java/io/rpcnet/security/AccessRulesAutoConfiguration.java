@@ -16,8 +16,8 @@ import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.migration.OtherServerReview;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
-import io.rpcnet.internal.security.review.FilterChainCheck;
 import io.rpcnet.internal.security.review.MethodSecurity;
+import io.rpcnet.internal.security.review.UnprotectedMethods;
 import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.JwtProperties;
@@ -43,7 +43,7 @@ public final class AccessRulesAutoConfiguration {
 		MethodSecurity methods = MethodSecurity.of(beans::containsBean);
 		return new AccessRules(settings, (contract) -> filterChain && PatternMatchUtils.simpleMatch(offered, contract),
 				methods.enabled() || own.hasIssuer(JwtProperties.of(environment)),
-				new FilterChainCheck(filterChain, methods, StartupWarnings.current())::check);
+				new UnprotectedMethods(filterChain, methods, StartupWarnings.current())::check);
 	}
 
 	@Configuration(proxyBeanMethods = false)

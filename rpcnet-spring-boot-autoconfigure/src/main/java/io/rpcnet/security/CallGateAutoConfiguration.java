@@ -153,7 +153,7 @@ public final class CallGateAutoConfiguration {
 		boolean hasIssuer = verifier != null
 				&& issuer(properties, application, new ApplicationBeans(beans), null) != null;
 		TokenGate gate = new TokenGate(verifier, hasIssuer, certificates, properties, !node.attachTo().isEmpty(),
-				rejected.orderedStream().toList());
+				JwtProperties.of(application.getEnvironment()), rejected.orderedStream().toList());
 		if (!gate.acceptsAnyPermission()) {
 			rules.requireReachable(rules.now(), certificates.granted());
 		}
@@ -172,9 +172,11 @@ public final class CallGateAutoConfiguration {
 		ApplicationBeans own = new ApplicationBeans(beans);
 		Supplier<@Nullable String> issuer = () -> issuer(properties, application, own, localIssuer.getIfAvailable());
 		MethodSecurity methods = MethodSecurity.of(beans::containsBean);
-		boolean filterChain = own.hasFilterChain();
 		return new AccessReport(properties, rules, issuer, CertificateReport.of(tls, certificates).used(), methods,
-				filterChain ? new HttpTokenChecks(beans) : null);
+				own.hasFilterChain() ? new HttpTokenChecks(beans, JwtProperties.of(application.getEnvironment()),
+						() -> properties.introspection().tokens() == null
+								&& introspection(properties, application, own).tokens() == IntrospectedTokens.NON_JWT)
+						: null);
 	}
 
 }

@@ -133,7 +133,7 @@ class ArchitectureTests {
 			CborCheck: lists the beans that configure JSON, and the REST templates
 			ControllerReview: lists the beans that affect controllers
 			HttpClientReview: lists the beans that affect HTTP clients
-			HttpTokenChecks: lists the security filter chains
+			HttpTokenChecks: creates and lists the security filter chains
 			OtherServerReview: lists the services and interceptors of gRPC and Dubbo
 			TokenFilter: compares the objects of a security filter with the beans
 			# The configuration of the application

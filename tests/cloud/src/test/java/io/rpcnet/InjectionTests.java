@@ -55,7 +55,8 @@ class InjectionTests {
 		try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Shop.class).web(type)
 			.run("--server.port=0", "--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0",
 					"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.cluster.port=0", "--rpcnet.dev.enabled=true",
-					"--rpcnet.dev.directory=" + certificates, "--management.endpoints.web.exposure.include=*")) {
+					"--rpcnet.dev.directory=" + certificates, "--management.endpoints.web.exposure.include=*",
+					"--rpcnet.security.default-rule=authenticated")) {
 			ConfigurableListableBeanFactory beans = application.getBeanFactory();
 			Map<String, Set<String>> candidates = new TreeMap<>();
 			for (String name : beans.getBeanDefinitionNames()) {

@@ -257,9 +257,10 @@ public enum StartupWarning {
 	MERGED_CLIENTS,
 
 	/**
-	 * A method has an access rule in only one of the contracts that declare it.
+	 * A method has an access rule in only one of the contracts that declare it. An error
+	 * if its annotation of Spring Security is not enforced.
 	 * <p>
-	 * Fix: Add {@code @RequiresPermission} to the other contract.
+	 * Fix: Add {@code @RequiresPermission} or {@code @EnableMethodSecurity}.
 	 */
 	MISSING_ACCESS_RULE,
 

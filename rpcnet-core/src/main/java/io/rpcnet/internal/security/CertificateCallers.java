@@ -118,7 +118,7 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 
 	/** Return a caller whose token another member claims to have verified. */
 	public static Caller claimed(String name, List<String> permissions) {
-		return VerifiedCaller.of(new Voucher(name, List.of(), permissions, null));
+		return VerifiedCaller.of(new Voucher(name, List.of(), permissions, null, null));
 	}
 
 	/**

@@ -60,7 +60,7 @@ public final class DpopTokens {
 		private MissingProofException() {
 			super(RpcStatus.UNAUTHENTICATED,
 					"The token is bound to a key (DPoP), but the call has no verified proof of that key. "
-							+ "A relayed token has none: to accept it, set '%s.dpop-without-proof' to 'rpc-only' on the called node."
+							+ "A relayed token has none: to accept it, set '%s.dpop-without-proof' to 'rpc-only' on the called node, or on the director of an attached worker."
 								.formatted(SecurityKeys.PREFIX));
 		}
 

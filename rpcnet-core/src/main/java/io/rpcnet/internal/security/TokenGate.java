@@ -16,6 +16,7 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.internal.thread.ArrivalOrder;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.BearerToken;
@@ -45,6 +46,8 @@ public final class TokenGate implements CallGate {
 
 	private final boolean attached;
 
+	private final JwtProperties expected;
+
 	private volatile Settings settings;
 
 	private final List<RejectedCallListener> rejected;
@@ -59,13 +62,16 @@ public final class TokenGate implements CallGate {
 	 * relays the tokens of other issuers in production
 	 * @param attached whether this node is an attached worker. Other nodes ignore
 	 * vouchers, with which a director could claim any permission
+	 * @param expected the issuer and the audiences that a voucher must have
 	 * @param rejected the listeners for rejected calls
 	 */
 	public TokenGate(@Nullable TokenCallers tokens, boolean hasIssuer, CertificateCallers certificates,
-			SecurityProperties properties, boolean attached, List<RejectedCallListener> rejected) {
+			SecurityProperties properties, boolean attached, JwtProperties expected,
+			List<RejectedCallListener> rejected) {
 		this.tokens = tokens;
 		this.hasIssuer = hasIssuer;
 		this.attached = attached;
+		this.expected = expected;
 		this.rejected = List.copyOf(rejected);
 		use(certificates, properties);
 	}
@@ -213,7 +219,7 @@ public final class TokenGate implements CallGate {
 			Settings now = TokenGate.this.settings;
 			Vouched known = this.lastVouched;
 			if (known == null || known.settings() != now || !known.voucher().equals(voucher)) {
-				known = isOfDirector() ? Vouched.read(now, voucher)
+				known = isOfDirector() ? Vouched.read(now, voucher, TokenGate.this.expected)
 						: new Vouched(now, voucher, OF_UNKNOWN_DIRECTOR, null);
 				this.lastVouched = known;
 			}
@@ -382,8 +388,14 @@ public final class TokenGate implements CallGate {
 	 */
 	private record Vouched(Settings settings, String voucher, Caller caller, Voucher.@Nullable Rejection rejection) {
 
-		static Vouched read(Settings settings, String voucher) {
+		static Vouched read(Settings settings, String voucher, JwtProperties expected) {
 			Voucher read = Voucher.decode(voucher);
+			if (read.origin() != null && !expected.accepts(read.origin().issuer(), read.origin().audiences())) {
+				read = Voucher.rejected(new Voucher.Rejection(RpcStatus.UNAUTHENTICATED,
+						"The token is not accepted: it does not match 'issuer-uri' or 'audiences' under '%s' on the attached worker."
+							.formatted(JwtProperties.PREFIX),
+						true));
+			}
 			return new Vouched(settings, voucher, (read.rejection() != null) ? Caller.NOBODY : VerifiedCaller.of(read),
 					read.rejection());
 		}

@@ -1,11 +1,14 @@
 package io.rpcnet.internal.security;
 
+import java.text.ParseException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.jwt.SignedJWT;
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
@@ -64,8 +67,22 @@ record VerifiedCaller(Authentication principal, Set<String> permissions, @Nullab
 			.filter(Objects::nonNull)
 			.collect(Collectors.toSet());
 		return new Voucher(name(), List.copyOf(authorities),
-				this.permissions.stream().filter((permission) -> !authorities.contains(permission)).toList(), null)
+				this.permissions.stream().filter((permission) -> !authorities.contains(permission)).toList(),
+				origin(this.token), null)
 			.encode();
+	}
+
+	// The application's converter may have dropped the claims
+	private static Voucher.@Nullable Origin origin(BearerToken verified) {
+		try {
+			JWTClaimsSet claims = SignedJWT.parse(verified.reveal()).getJWTClaimsSet();
+			return new Voucher.Origin(Objects.requireNonNullElse(claims.getIssuer(), ""),
+					claims.getAudience().stream().filter(Objects::nonNull).toList());
+		}
+		catch (ParseException ex) {
+			// The token is opaque
+			return null;
+		}
 	}
 
 }

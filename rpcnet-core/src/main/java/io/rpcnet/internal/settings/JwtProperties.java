@@ -58,6 +58,19 @@ public record JwtProperties(@Nullable String jwkSetUri, @DefaultValue List<Strin
 		return Binder.get(environment).bindOrCreate(PREFIX, JwtProperties.class);
 	}
 
+	/** Return whether the name or the authorities of callers differ from the default. */
+	public boolean mapsClaims() {
+		return this.authorityPrefix != null || this.authoritiesClaimDelimiter != null
+				|| this.authoritiesClaimName != null || !this.authoritiesClaimExpressions.isEmpty()
+				|| this.principalClaimName != null;
+	}
+
+	/** Return whether a token with these claims is meant for this application. */
+	public boolean accepts(String issuer, List<String> audiences) {
+		return (this.issuerUri == null || this.issuerUri.equals(issuer))
+				&& (this.audiences.isEmpty() || audiences.stream().anyMatch(this.audiences::contains));
+	}
+
 	/** Return these properties with one accepted algorithm. */
 	public JwtProperties withAlgorithm(String algorithm) {
 		return new JwtProperties(this.jwkSetUri, List.of(algorithm), this.issuerUri, this.publicKeyLocation,

@@ -20,9 +20,11 @@ import io.rpcnet.RpcStatus;
  * @param name the name of the caller, which may be empty
  * @param authorities its Spring Security authorities, each of which is also a permission
  * @param permissions its other permissions
+ * @param origin the issuer and audiences of a JWT, or null if they are unknown
  * @param rejection why the token was rejected, or null if it is valid
  */
-public record Voucher(String name, List<String> authorities, List<String> permissions, @Nullable Rejection rejection) {
+public record Voucher(String name, List<String> authorities, List<String> permissions, @Nullable Origin origin,
+		@Nullable Rejection rejection) {
 
 	/**
 	 * The MIME type of the metadata entry.
@@ -49,7 +51,7 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 
 	/** Create the voucher of a token that was rejected, or could not be verified. */
 	public static Voucher rejected(Rejection rejection) {
-		return new Voucher("", List.of(), List.of(), rejection);
+		return new Voucher("", List.of(), List.of(), null, rejection);
 	}
 
 	/**
@@ -68,6 +70,10 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 			fields.add(field("name", this.name));
 			this.authorities.forEach((authority) -> fields.add(field("authority", authority)));
 			this.permissions.forEach((permission) -> fields.add(field("permission", permission)));
+			if (this.origin != null) {
+				fields.add(field("issuer", this.origin.issuer()));
+				this.origin.audiences().forEach((audience) -> fields.add(field("audience", audience)));
+			}
 		}
 		if (fields.length() <= MAX_BYTES) {
 			return fields.toString();
@@ -89,11 +95,13 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 	 */
 	public static Voucher decode(String content) {
 		String name = null;
+		String issuer = null;
 		RpcStatus status = null;
 		boolean ofIssuer = false;
 		String reason = "The director rejected the token.";
 		List<String> authorities = new ArrayList<>();
 		List<String> permissions = new ArrayList<>();
+		List<String> audiences = new ArrayList<>();
 		for (String field : content.split("&")) {
 			int start = field.indexOf('=') + 1;
 			String value = unescape(field.substring(start));
@@ -101,6 +109,8 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 				case "name=" -> name = value;
 				case "authority=" -> authorities.add(value);
 				case "permission=" -> permissions.add(value);
+				case "issuer=" -> issuer = value;
+				case "audience=" -> audiences.add(value);
 				case "status=" -> status = status(value);
 				case "reason=" -> reason = value;
 				case "undecided=" -> ofIssuer = Boolean.parseBoolean(value);
@@ -116,7 +126,8 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 			throw malformed();
 		}
 		authorities.removeIf(String::isBlank);
-		return new Voucher(name, authorities, permissions, null);
+		return new Voucher(name, authorities, permissions, (issuer != null) ? new Origin(issuer, audiences) : null,
+				null);
 	}
 
 	private static String unescape(String value) {
@@ -138,6 +149,16 @@ public record Voucher(String name, List<String> authorities, List<String> permis
 	private static RpcException malformed() {
 		return new RpcException(RpcStatus.INVALID_ARGUMENT,
 				"The entry %s is malformed: expected URL-encoded fields with a name or a status.".formatted(MIME_TYPE));
+	}
+
+	/**
+	 * The claims that an attached worker compares with its own properties.
+	 *
+	 * @param issuer the {@code iss} claim, or an empty string
+	 * @param audiences the {@code aud} claim
+	 */
+	public record Origin(String issuer, List<String> audiences) {
+
 	}
 
 	/**

@@ -42,7 +42,8 @@ class VerifiedCallerTests {
 
 	@Test
 	void voucherCannotGrantAllPermissions() {
-		assertThat(VerifiedCaller.of(new Voucher("alice", List.of("*"), List.of("*"), null)).has("read")).isFalse();
+		assertThat(VerifiedCaller.of(new Voucher("alice", List.of("*"), List.of("*"), null, null)).has("read"))
+			.isFalse();
 	}
 
 }

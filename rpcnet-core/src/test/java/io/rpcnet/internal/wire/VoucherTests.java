@@ -25,7 +25,7 @@ class VoucherTests {
 
 	@Test
 	void isEncodedAsAForm() {
-		assertThat(new Voucher("a b", List.of("SCOPE_x:y"), List.of("x:y"), null).encode())
+		assertThat(new Voucher("a b", List.of("SCOPE_x:y"), List.of("x:y"), null, null).encode())
 			.isEqualTo("name=a+b&authority=SCOPE_x%3Ay&permission=x%3Ay");
 		assertThat(Voucher.rejected(RpcStatus.UNAVAILABLE, "No keys.").encode())
 			.isEqualTo("status=UNAVAILABLE&reason=No+keys.");
@@ -36,7 +36,7 @@ class VoucherTests {
 		Random random = new Random(42);
 		for (int round = 0; round < 2000; round++) {
 			Voucher voucher = new Voucher(text(random), List.of(text(random) + "&authority=admin"),
-					List.of(text(random), text(random)), null);
+					List.of(text(random), text(random)), null, null);
 			assertThat(Voucher.decode(voucher.encode())).isEqualTo(voucher);
 		}
 	}
@@ -49,7 +49,7 @@ class VoucherTests {
 	@Test
 	void unknownFieldsAndBlankAuthoritiesAreIgnored() {
 		assertThat(Voucher.decode("later=1&name=a&&authority=+&x"))
-			.isEqualTo(new Voucher("a", List.of(), List.of(), null));
+			.isEqualTo(new Voucher("a", List.of(), List.of(), null, null));
 	}
 
 	@Test
@@ -67,7 +67,7 @@ class VoucherTests {
 
 	@Test
 	void whenCallerHasTooManyPermissionsThenItIsRejected() {
-		String encoded = new Voucher("a", Collections.nCopies(10_000, "permission"), List.of(), null).encode();
+		String encoded = new Voucher("a", Collections.nCopies(10_000, "permission"), List.of(), null, null).encode();
 		assertThat(Voucher.decode(encoded).rejection().reason()).contains("exceed 65536 bytes");
 	}
 

@@ -1,31 +1,77 @@
 package io.rpcnet.internal.migration;
 
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
-import io.rpcnet.internal.security.review.AccessReport.ChainTokenCheck;
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.migration.SecurityFilters.ChainTokenCheck;
+import io.rpcnet.internal.migration.TokenFilter.Kind;
+import io.rpcnet.internal.security.SecurityKeys;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
- * Names the beans with which HTTP requests may verify tokens differently from RPC calls.
+ * Reports where RPC calls may accept a token that the security filter chains reject.
  *
  * @param beans the beans of the application
+ * @param properties the properties of JWTs
+ * @param bothKinds returns whether RPC calls decode JWTs and introspect other tokens,
+ * without a property that asks for it
  */
-public record HttpTokenChecks(ConfigurableListableBeanFactory beans) implements Supplier<List<ChainTokenCheck>> {
+public record HttpTokenChecks(ConfigurableListableBeanFactory beans, JwtProperties properties,
+		BooleanSupplier bothKinds) implements Consumer<String> {
+
+	private static final Logger logger = LoggerFactory.getLogger(HttpTokenChecks.class);
+
+	private static final String TOKENS = SecurityKeys.INTROSPECTION + ".tokens";
 
 	@Override
-	public List<ChainTokenCheck> get() {
+	public void accept(String issuer) {
+		// Only a chain that exists can be inspected
+		new SecurityFilters(BeanOrigin.includingAncestors(this.beans)).lazyChains().forEach(this.beans::getBean);
+		List<ChainTokenCheck> checks = List.of(new ChainTokenCheck("filter chains", false));
+		Set<Kind> kinds = Set.of();
 		try {
-			return new SecurityFilters(BeanOrigin.includingAncestors(this.beans))
-				.tokenChecks((filter) -> new TokenFilter(filter, new ApplicationBeans(this.beans)).match());
+			SecurityFilters filters = new SecurityFilters(BeanOrigin.includingAncestors(this.beans));
+			ApplicationBeans application = new ApplicationBeans(this.beans);
+			checks = filters.tokenChecks((filter) -> new TokenFilter(filter, application, this.properties).match());
+			kinds = filters.tokenFilters()
+				.flatMap((filter) -> new TokenFilter(filter, application, this.properties).kinds())
+				.collect(Collectors.toSet());
 		}
 		catch (RuntimeException | LinkageError ex) {
-			LoggerFactory.getLogger(HttpTokenChecks.class).debug("Failed to inspect the filter chains", ex);
-			return List.of(new ChainTokenCheck("filter chains", false));
+			logger.debug("Failed to inspect the filter chains", ex);
 		}
+		checks.forEach((check) -> report(check, issuer));
+		if (kinds.size() == 1 && !kinds.contains(Kind.UNKNOWN) && this.bothKinds.getAsBoolean()) {
+			StartupWarning.UNVERIFIED_TOKENS.failFor(TOKENS,
+					"The filter chains only {}, but RPC calls would both decode JWTs and introspect other tokens. "
+							+ "Set '{}' to '{}' to treat tokens as the chains do, or to 'non-jwt' to accept both kinds",
+					kinds.contains(Kind.JWT) ? "decode JWTs" : "introspect tokens", TOKENS,
+					kinds.contains(Kind.JWT) ? "none" : "all");
+		}
+	}
+
+	private static void report(ChainTokenCheck check, String issuer) {
+		if (check.certain()) {
+			StartupWarning.UNVERIFIED_TOKENS.failFor(check.bean(),
+					"RPC calls accept tokens from {} without the application's own checks, because these are set only in the filter chain '{}'. "
+							+ "Declare its decoder, introspector or converter as a bean, with @Primary if there are several",
+					issuer, check.bean());
+			return;
+		}
+		StartupWarning.UNVERIFIED_TOKENS.reportFor(check.bean(), logger,
+				"RPC calls accept tokens from {}, and may accept one that HTTP rejects: a decoder, 'jwkSetUri', introspector, converter, "
+						+ "authentication manager or filter that is set only in '{}' does not apply to them. "
+						+ "Move any such checks into a decoder, introspector or converter bean, and then ignore this warning",
+				issuer, check.bean());
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -12,7 +13,6 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 
 import io.rpcnet.internal.migration.TokenFilter.Match;
-import io.rpcnet.internal.security.review.AccessReport.ChainTokenCheck;
 
 /**
  * Finds an application's security filter chains, and the filters that it has added to
@@ -45,7 +45,19 @@ record SecurityFilters(List<BeanOrigin> beans) {
 		return checks;
 	}
 
-	// The filters of a lazy or scoped chain are unknown
+	/** Return the filters of the application's chains that can verify bearer tokens. */
+	Stream<?> tokenFilters() {
+		return ownChains().flatMap(SecurityFilters::filters).filter(TokenFilter::isOne);
+	}
+
+	/** Name the application's singleton chains that have not been created. */
+	Stream<String> lazyChains() {
+		return ownChains()
+			.filter((chain) -> chain.singleton() == null && Set.of("", "singleton").contains(chain.scope()))
+			.map(BeanOrigin::name);
+	}
+
+	// The filters of a scoped chain are unknown
 	private static List<Match> matches(BeanOrigin chain, Function<Object, Match> match) {
 		return !chain.type().isInstance(chain.singleton()) ? List.of(Match.UNKNOWN)
 				: filters(chain).filter(TokenFilter::isOne).map(match).toList();
@@ -111,6 +123,16 @@ record SecurityFilters(List<BeanOrigin> beans) {
 			return chain.getWebFilters().toStream();
 		}
 		return Stream.empty();
+	}
+
+	/**
+	 * A bean with which HTTP requests may verify tokens in their own way.
+	 *
+	 * @param bean the name of a filter chain or of its customizer
+	 * @param certain whether it has checks that RPC calls skip
+	 */
+	record ChainTokenCheck(String bean, boolean certain) {
+
 	}
 
 }

@@ -22,6 +22,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
 import io.rpcnet.internal.security.TokenConverters;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
  * A filter of Spring Security that can verify bearer tokens. No public method returns its
@@ -29,8 +30,9 @@ import io.rpcnet.internal.security.TokenConverters;
  *
  * @param filter the filter
  * @param application the beans that RPC calls use
+ * @param properties the properties that RPC calls use
  */
-record TokenFilter(Object filter, ApplicationBeans application) {
+record TokenFilter(Object filter, ApplicationBeans application, JwtProperties properties) {
 
 	private static final String SECURITY = "org.springframework.security.";
 
@@ -53,35 +55,75 @@ record TokenFilter(Object filter, ApplicationBeans application) {
 
 	/** Compare the checks of this filter with those of RPC calls. */
 	Match match() {
-		return reachable(this.filter).stream()
-			.filter((found) -> isOfSecurity(found) && VERIFIERS.contains(found.getClass().getSimpleName()))
+		return verifiers()
 			.flatMap((verifier) -> fields(verifier).stream()
 				.filter((field) -> field.getType().getName().startsWith("org.springframework."))
 				.map((field) -> match(ReflectionUtils.getField(field, verifier), ResolvableType.forField(field))))
 			.max(Comparator.naturalOrder())
-			.orElse(Match.UNKNOWN);
+			.orElseGet(() -> hasOwnManager() ? Match.IGNORED : Match.UNKNOWN);
+	}
+
+	/** Return how this filter verifies tokens. */
+	Stream<Kind> kinds() {
+		List<Kind> kinds = verifiers()
+			.map((verifier) -> verifier.getClass().getSimpleName().startsWith("Jwt") ? Kind.JWT : Kind.OPAQUE)
+			.toList();
+		return (kinds.isEmpty() && readsBearerTokens()) ? Stream.of(Kind.UNKNOWN) : kinds.stream();
+	}
+
+	private Stream<Object> verifiers() {
+		return reachable(this.filter).stream()
+			.filter((found) -> isOfSecurity(found) && VERIFIERS.contains(found.getClass().getSimpleName()));
+	}
+
+	private boolean readsBearerTokens() {
+		return reachable(this.filter).stream().anyMatch((found) -> found.getClass().getName().contains("BearerToken"));
+	}
+
+	private boolean hasOwnManager() {
+		return readsBearerTokens() && fields(this.filter).stream()
+			.filter((field) -> field.getType().getSimpleName().endsWith("AuthenticationManagerResolver"))
+			.flatMap((field) -> Stream.ofNullable(ReflectionUtils.getField(field, this.filter)))
+			.anyMatch(this::runsOwnCode);
 	}
 
 	private Match match(@Nullable Object part, ResolvableType role) {
-		if (part == null || isDefaultConverter(part)
-				|| part == this.application.beans().getBeanProvider(role).getIfUnique()) {
+		Object bean = this.application.beans().getBeanProvider(role).getIfUnique();
+		if (part == null || part == bean || isDefaultConverter(part)) {
 			return Match.SAME;
 		}
-		// With a bean for RPC calls, the part may only delegate to it
-		boolean ignored = !hasBean(role.toClass()) && !AopUtils.isAopProxy(part)
-				&& reachable(part).stream().anyMatch((found) -> isOfApplication(found) && !isValidatorBean(found));
-		return ignored ? Match.IGNORED : Match.UNKNOWN;
+		if (AopUtils.isAopProxy(part) || delegatesToBean(part, role.toClass())) {
+			return Match.UNKNOWN;
+		}
+		if (this.application.beans().getBeanProvider(role).stream().anyMatch((each) -> each == part)) {
+			// Of several converters, RPC calls prefer that of the standard type
+			return (bean != null && !(part instanceof Converter)) ? Match.IGNORED : Match.UNKNOWN;
+		}
+		return (runsOwnCode(part) || (part instanceof Converter && !rpcMapsClaims())) ? Match.IGNORED : Match.UNKNOWN;
 	}
 
 	// RPC calls also use the blocking or reactive counterpart
-	private boolean hasBean(Class<?> role) {
-		if (role == Converter.class) {
-			return TokenConverters.areDeclared(this.application);
-		}
+	private boolean delegatesToBean(Object part, Class<?> role) {
 		String name = role.getSimpleName();
 		String counterpart = name.startsWith(REACTIVE) ? name.substring(REACTIVE.length()) : REACTIVE + name;
-		return this.application.declares(role) || this.application
-			.declares(ClassUtils.resolveClassName(role.getPackageName() + "." + counterpart, role.getClassLoader()));
+		Stream<Class<?>> types = (role == Converter.class) ? Stream.of(role) : Stream.of(role,
+				ClassUtils.resolveClassName(role.getPackageName() + "." + counterpart, role.getClassLoader()));
+		List<Object> used = Stream
+			.concat(reachable(part).stream(),
+					fields(part).stream().flatMap((field) -> Stream.ofNullable(ReflectionUtils.getField(field, part))))
+			.filter((found) -> found != part)
+			.toList();
+		return types.flatMap((type) -> this.application.beans().getBeanProvider(type).stream())
+			.anyMatch((bean) -> used.stream().anyMatch((found) -> found == bean));
+	}
+
+	private boolean runsOwnCode(Object part) {
+		return reachable(part).stream().anyMatch((found) -> isOfApplication(found) && !isValidatorBean(found));
+	}
+
+	// A converter bean or the properties may repeat the mapping of the chain
+	private boolean rpcMapsClaims() {
+		return TokenConverters.areDeclared(this.application) || this.properties.mapsClaims();
 	}
 
 	private static boolean isDefaultConverter(Object part) {
@@ -139,6 +181,13 @@ record TokenFilter(Object filter, ApplicationBeans application) {
 		return fields;
 	}
 
+	/** A way to verify tokens. */
+	enum Kind {
+
+		JWT, OPAQUE, UNKNOWN
+
+	}
+
 	/** How the checks of a filter compare with those of RPC calls. */
 	enum Match {
 
@@ -148,7 +197,7 @@ record TokenFilter(Object filter, ApplicationBeans application) {
 		/** The filter has other objects, which may or may not be stricter. */
 		UNKNOWN,
 
-		/** The filter runs code of the application, and RPC calls do not. */
+		/** The filter has checks of the application that RPC calls skip. */
 		IGNORED
 
 	}

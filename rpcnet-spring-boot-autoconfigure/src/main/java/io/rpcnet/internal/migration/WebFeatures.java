@@ -6,7 +6,9 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.convert.converter.Converter;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.PatternMatchUtils;
 import org.springframework.web.bind.annotation.ResponseStatus;
@@ -106,8 +108,17 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 	}
 
 	private static Stream<Difference> extension(BeanOrigin bean, boolean mvc) {
-		return bean.asExtension(Difference.APPLICATION,
+		return convertsTokens(bean) ? Stream.empty() : bean.asExtension(Difference.APPLICATION,
 				(type) -> isExtensionPoint(type) && !(mvc && MvcFeatures.covers(type)), Replacement.SERVER_INTERCEPTOR);
+	}
+
+	// No request parameter is a JWT, and RPC calls apply such a converter
+	private static boolean convertsTokens(BeanOrigin bean) {
+		return Stream
+			.concat(Stream.of(ResolvableType.forClass(bean.type())),
+					Stream.ofNullable(bean.factory()).map(ResolvableType::forMethodReturnType))
+			.map((type) -> type.as(Converter.class).getGeneric(0).toClass().getName())
+			.anyMatch("org.springframework.security.oauth2.jwt.Jwt"::equals);
 	}
 
 	// Spring Boot declares several of these beans for each kind of server

@@ -14,6 +14,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.core.userdetails.UserDetailsService;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
@@ -89,6 +90,7 @@ class CorsAndCsrfTests {
 	}
 
 	@EnableAutoConfiguration
+	@EnableMethodSecurity
 	@Import({ Users.class, DeskService.class, RpcCors.class })
 	static class Shop {
 

@@ -11,6 +11,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.annotation.web.configurers.CsrfConfigurer;
 import org.springframework.security.core.userdetails.UserDetailsService;
@@ -28,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("slow")
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-		properties = { "server.address=127.0.0.1", "rpcnet.http.contracts=web.Desk" })
+		properties = { "server.address=127.0.0.1", "rpcnet.http.contracts=web.Desk",
+				"rpcnet.security.default-rule=authenticated" })
 @AutoConfigureRpcTest
 @DirtiesContext
 class RpcTestOverHttpTests {
@@ -69,6 +71,7 @@ class RpcTestOverHttpTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
+	@EnableMethodSecurity
 	@Import(DeskService.class)
 	static class Shop {
 

@@ -1,20 +1,30 @@
 package io.rpcnet.security;
 
+import java.math.BigDecimal;
+
 import jakarta.annotation.security.PermitAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.convert.converter.Converter;
 import org.springframework.security.access.annotation.Secured;
 import org.springframework.security.access.prepost.PreAuthorize;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
+import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 import org.springframework.web.bind.annotation.RestController;
 
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcService;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
@@ -34,12 +44,29 @@ class ExportedControllerTests {
 
 	@ParameterizedTest
 	@Tag("slow")
-	@ValueSource(classes = { Shop.class, OrderService.class, AnnotatedShop.class, PartlySecuredShop.class,
-			UnenforcedRolesShop.class })
-	void methodWithoutARuleOrEnforcedMethodSecurityPreventsStartup(Class<?> application) {
+	@ValueSource(classes = { Shop.class, OrderService.class, PartlySecuredShop.class })
+	void methodWithoutARuleOrMethodSecurityPreventsStartup(Class<?> application) {
 		assertThatRuntimeException().isThrownBy(() -> start(application))
 			.havingRootCause()
 			.withMessageContaining("[bypassed-filter-chain:");
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(classes = { AnnotatedShop.class, UnenforcedRolesShop.class, FinalShop.class })
+	void defaultRuleDoesNotExcuseMethodSecurityThatIsNotEnforced(Class<?> application) {
+		assertThatRuntimeException()
+			.isThrownBy(() -> start(application, "--rpcnet.security.default-rule=authenticated"))
+			.havingRootCause()
+			.withMessageContainingAll("[missing-access-rule:", "@EnableMethodSecurity", "must not be final");
+	}
+
+	@Test
+	@Tag("slow")
+	@ExtendWith(OutputCaptureExtension.class)
+	void converterOfTokensIsNotReportedAsLost(CapturedOutput output) {
+		start(ConvertingShop.class, "--rpcnet.security.default-rule=authenticated");
+		assertThat(output).contains("Converter 'amounts'").doesNotContain("Converter 'users'");
 	}
 
 	@ParameterizedTest
@@ -110,6 +137,34 @@ class ExportedControllerTests {
 		@Override
 		public int count() {
 			return 1;
+		}
+
+	}
+
+	@RpcService
+	@EnableMethodSecurity
+	static class FinalShop extends Shop {
+
+		@Override
+		@PreAuthorize("hasRole('CLERK')")
+		public final int count() {
+			return 1;
+		}
+
+	}
+
+	@RpcService
+	@RestController
+	static class ConvertingShop extends Shop {
+
+		@Bean
+		Converter<Jwt, JwtAuthenticationToken> users() {
+			return JwtAuthenticationToken::new;
+		}
+
+		@Bean
+		Converter<String, BigDecimal> amounts() {
+			return BigDecimal::new;
 		}
 
 	}

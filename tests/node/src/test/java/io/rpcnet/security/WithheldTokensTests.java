@@ -91,7 +91,7 @@ class WithheldTokensTests {
 	private static final String RELAY_STEP = "Set 'rpcnet.director.withhold-tokens' to false on the directors";
 
 	private static final Map<String, String> FORGED = Map.of(Voucher.MIME_TYPE,
-			new Voucher("mallory", List.of("vault:open", "rpcnet:read"), List.of(), null).encode());
+			new Voucher("mallory", List.of("vault:open", "rpcnet:read"), List.of(), null, null).encode());
 
 	/** The calls that workers have accepted. */
 	private static final Queue<String> calls = new ConcurrentLinkedQueue<>();
@@ -246,6 +246,20 @@ class WithheldTokensTests {
 			assertThat(output).contains(RELAY_STEP);
 		}
 		awaitDeparture("booth");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "audiences=stock", "issuer-uri=https://id.example.com/other" })
+	void workerRejectsTheVoucherOfATokenThatIsNotMeantForIt(String property) {
+		try (ConfigurableApplicationContext worker = nodes.start(Worker.class, nodes.certificate("stall.example.com"),
+				"--rpcnet.node.label=stall", "--rpcnet.node.tags.name=stall",
+				"--rpcnet.node.attach-to=" + rpc(withholding),
+				"--spring.security.oauth2.resourceserver.jwt." + property)) {
+			await().atMost(SOON).until(() -> worker.getBean(RpcServer.class).connections() > 0);
+			assertOpenIsRejected(at("stall", token("alice", "vault:open")), RpcStatus.UNAUTHENTICATED,
+					"The token is not accepted: it does not match");
+		}
+		awaitDeparture("stall");
 	}
 
 	private static void awaitDeparture(String name) {

@@ -2,6 +2,7 @@ package io.rpcnet.internal.security.review;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -24,12 +25,12 @@ import io.rpcnet.security.SecurityProperties;
  *
  * @param issuer returns the issuer of the accepted tokens, or null when none are accepted
  * @param certificates returns the certificates of this node
- * @param httpTokenChecks names the beans with which the security filter chains may verify
- * tokens in their own way; null if the application has no chain
+ * @param httpTokenChecks reports how the security filter chains treat the tokens of an
+ * issuer differently; null if the application has no chain
  */
 public record AccessReport(SecurityProperties settings, AccessRules rules, Supplier<@Nullable String> issuer,
 		Supplier<List<ChainCertificate>> certificates, MethodSecurity methodSecurity,
-		@Nullable Supplier<List<ChainTokenCheck>> httpTokenChecks) implements SmartInitializingSingleton {
+		@Nullable Consumer<String> httpTokenChecks) implements SmartInitializingSingleton {
 
 	private static final Logger logger = LoggerFactory.getLogger(AccessReport.class);
 
@@ -47,7 +48,9 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		// intention
 		String configured = TokenDecoders.DEVELOPMENT.equals(accepted) ? null : accepted;
 		// A node without services also verifies tokens, as a director or for operators
-		reportHttpTokenChecks(configured);
+		if (this.httpTokenChecks != null && configured != null) {
+			this.httpTokenChecks.accept(configured);
+		}
 		if (methods == 0) {
 			return;
 		}
@@ -79,26 +82,6 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 		}
 	}
 
-	private void reportHttpTokenChecks(@Nullable String tokens) {
-		if (this.httpTokenChecks == null || tokens == null) {
-			return;
-		}
-		for (ChainTokenCheck check : this.httpTokenChecks.get()) {
-			if (check.certain()) {
-				StartupWarning.UNVERIFIED_TOKENS.failFor(check.bean(),
-						"RPC calls accept tokens from {} without the application's own checks, because these are set only in the filter chain '{}'. "
-								+ "Declare its decoder, introspector or converter as a bean",
-						tokens, check.bean());
-				continue;
-			}
-			StartupWarning.UNVERIFIED_TOKENS.reportFor(check.bean(), logger,
-					"RPC calls accept tokens from {}, and may accept one that HTTP rejects: a decoder, 'jwkSetUri', introspector, converter, "
-							+ "authentication manager or filter that is set only in '{}' does not apply to them. "
-							+ "Move any such checks into a decoder, introspector or converter bean, and then ignore this warning",
-					tokens, check.bean());
-		}
-	}
-
 	private String identification(@Nullable String tokens) {
 		int names = this.settings.identities().size();
 		return ((tokens != null) ? "tokens from %s and certificates".formatted(tokens) : "certificates")
@@ -127,16 +110,6 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 	private Stream<String> privilegedNames() {
 		Map<String, List<String>> identities = this.settings.identities();
 		return identities.keySet().stream().filter((name) -> !List.of("rpcnet:read").equals(identities.get(name)));
-	}
-
-	/**
-	 * A bean with which HTTP requests may verify tokens in their own way.
-	 *
-	 * @param bean the name of a filter chain or of its customizer
-	 * @param certain whether it runs code of the application that RPC calls skip
-	 */
-	public record ChainTokenCheck(String bean, boolean certain) {
-
 	}
 
 }

@@ -2,6 +2,7 @@ package io.rpcnet.internal.security.review;
 
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -28,6 +29,8 @@ public record MethodSecurity(boolean reactive, boolean enabled, List<String> enf
 
 	private static final String POST_AUTHORIZE = PACKAGE + "PostAuthorize";
 
+	private static final String PERMIT_ALL = "jakarta.annotation.security.PermitAll";
+
 	private static final List<String> EXPRESSIONS = List.of(PRE_AUTHORIZE, POST_AUTHORIZE, PACKAGE + "PreFilter",
 			PACKAGE + "PostFilter");
 
@@ -35,8 +38,7 @@ public record MethodSecurity(boolean reactive, boolean enabled, List<String> enf
 	private static final Map<String, List<String>> INTERCEPTORS = Map.of("preAuthorizeAuthorizationMethodInterceptor",
 			List.of(PRE_AUTHORIZE, POST_AUTHORIZE), "securedAuthorizationMethodInterceptor",
 			List.of("org.springframework.security.access.annotation.Secured"), "jsr250AuthorizationMethodInterceptor",
-			List.of("jakarta.annotation.security.RolesAllowed", "jakarta.annotation.security.PermitAll",
-					"jakarta.annotation.security.DenyAll"));
+			List.of("jakarta.annotation.security.RolesAllowed", PERMIT_ALL, "jakarta.annotation.security.DenyAll"));
 
 	/** The beans of {@code @EnableReactiveMethodSecurity}. */
 	private static final List<String> REACTIVE = List.of("_reactiveMethodSecurityConfiguration",
@@ -88,12 +90,30 @@ public record MethodSecurity(boolean reactive, boolean enabled, List<String> enf
 			.count();
 	}
 
-	// As in Spring Security, an annotation on a class does not cover inherited methods
+	// A proxy of a class cannot intercept a final method
 	boolean authorizes(ContractMethod method, Class<?> service) {
 		Method handler = method.handler(service);
-		return this.enforced.stream()
-			.anyMatch((type) -> annotations(handler).isPresent(type)
-					|| annotations(handler.getDeclaringClass()).isPresent(type));
+		return !Modifier.isFinal(handler.getModifiers())
+				&& this.enforced.stream().anyMatch((annotation) -> has(handler, annotation));
+	}
+
+	/**
+	 * Return whether a method has an annotation that would reject callers, but cannot.
+	 */
+	boolean isIneffective(ContractMethod method, Class<?> service) {
+		boolean unknown = this.enabled && this.enforced.isEmpty();
+		Method handler = method.handler(service);
+		return !unknown && INTERCEPTORS.values()
+			.stream()
+			.flatMap(List::stream)
+			.filter((annotation) -> !annotation.equals(PERMIT_ALL) && has(handler, annotation))
+			.anyMatch((annotation) -> !this.enforced.contains(annotation) || Modifier.isFinal(handler.getModifiers()));
+	}
+
+	// As in Spring Security, an annotation on a class does not cover inherited methods
+	private static boolean has(Method handler, String annotation) {
+		return annotations(handler).isPresent(annotation)
+				|| annotations(handler.getDeclaringClass()).isPresent(annotation);
 	}
 
 	private static boolean isChecked(ContractMethod method, Class<?> service) {

@@ -45,9 +45,11 @@ class AccessReportTests {
 	}
 
 	@Test
-	void countsMethodsWithPreAuthorizeOnlyIfItIsEnforced(CapturedOutput output) {
+	void methodSecurityIsCountedAndMustBeEnforced(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Blocking.class)
-			.run((context) -> assertThat(output).contains("may call a method without one. "));
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("[blocks, waits] of 'Blocking'", "[missing-access-rule:Blocking]"));
 		this.contextRunner.withUserConfiguration(Blocking.class, Checked.class)
 			.run((context) -> assertThat(output).contains("unless method security rejects the call (2 of 2 methods"));
 	}

@@ -8,16 +8,19 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Primary;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.oauth2.jwt.BadJwtException;
+import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtValidators;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusReactiveJwtDecoder;
@@ -42,6 +45,8 @@ class HttpTokenChecksTests {
 	private static final String KEYS = "--spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://127.0.0.1:1/keys";
 
 	private static final String OTHER = "http://127.0.0.1:1/other";
+
+	private static final String OPAQUE = "spring.security.oauth2.resourceserver.opaquetoken.";
 
 	private static final String ID = "[unverified-tokens:";
 
@@ -68,8 +73,9 @@ class HttpTokenChecksTests {
 
 	@ParameterizedTest
 	@Tag("slow")
-	@CsvSource({ "SERVLET,converter", "SERVLET,validator", "SERVLET,introspector", "REACTIVE,converter",
-			"REACTIVE,validator", "REACTIVE,introspector" })
+	@CsvSource({ "SERVLET,converter", "SERVLET,validator", "SERVLET,introspector", "SERVLET,claims", "SERVLET,resolver",
+			"SERVLET,manager", "REACTIVE,converter", "REACTIVE,validator", "REACTIVE,introspector",
+			"REACTIVE,manager" })
 	void codeInAnyPartOfTheChainPreventsStartup(WebApplicationType type, String part) {
 		assertThatException().isThrownBy(() -> start(type, part))
 			.havingRootCause()
@@ -81,17 +87,52 @@ class HttpTokenChecksTests {
 	@CsvSource({ "SERVLET,defaults,false", "SERVLET,opaque,false", "SERVLET,keys,true", "REACTIVE,defaults,false",
 			"REACTIVE,opaque,false", "REACTIVE,keys,true" })
 	void chainWithoutCodeOfItsOwnStarts(WebApplicationType type, String part, boolean warns, CapturedOutput output) {
+		if (part.equals("opaque")) {
+			this.nodes.properties(OPAQUE + "introspection-uri=" + OTHER, "rpcnet.security.introspection.tokens=all");
+		}
 		start(type, part);
 		assertThat(output.getAll().contains(ID + "chain]")).isEqualTo(warns);
 	}
 
+	@ParameterizedTest
+	@Tag("slow")
+	@CsvSource({ "SERVLET,defaults,none", "SERVLET,opaque,all", "REACTIVE,opaque,all" })
+	void whenChainVerifiesOneKindOfTokenThenRpcDoesNotAcceptBothUnasked(WebApplicationType type, String part,
+			String value) {
+		this.nodes.properties(OPAQUE + "introspection-uri=" + OTHER);
+		assertThatException().isThrownBy(() -> start(type, part))
+			.havingRootCause()
+			.withMessageContaining("Set 'rpcnet.security.introspection.tokens' to '%s'".formatted(value));
+	}
+
+	@Test
+	@Tag("slow")
+	void whenChainHasAnotherDecoderThanRpcThenTheStartFails() {
+		assertThatException()
+			.isThrownBy(() -> this.nodes.start(Shop.class, (builder) -> builder.sources(TwoDecoders.class)))
+			.havingRootCause()
+			.withMessageContaining(ID + "chain]");
+	}
+
+	@Test
+	@Tag("slow")
+	void chainThatDelegatesToTheBeansStarts(CapturedOutput output) {
+		this.nodes.start(Shop.class, (builder) -> builder.sources(Delegating.class));
+		assertThat(output).contains(ID + "chain]");
+	}
+
 	private void start(WebApplicationType type, String part) {
-		String opaque = "--spring.security.oauth2.resourceserver.opaquetoken.";
-		this.nodes.start(Shop.class,
-				(builder) -> builder.web(type)
-					.sources((type == WebApplicationType.SERVLET) ? ServletPart.class : ReactivePart.class),
-				KEYS, "--part=" + part, opaque + "introspection-uri=" + (part.equals("opaque") ? OTHER : "false"),
-				opaque + "client-id=shop", opaque + "client-secret=test");
+		this.nodes.properties(OPAQUE + "client-id=shop", OPAQUE + "client-secret=test")
+			.start(Shop.class,
+					(builder) -> builder.web(type)
+						.sources((type == WebApplicationType.SERVLET) ? ServletPart.class : ReactivePart.class),
+					KEYS, "--part=" + part);
+	}
+
+	private static JwtAuthenticationConverter byEmail() {
+		JwtAuthenticationConverter converter = new JwtAuthenticationConverter();
+		converter.setPrincipalClaimName("email");
+		return converter;
 	}
 
 	private static <T> T reject(Object token) {
@@ -108,9 +149,12 @@ class HttpTokenChecksTests {
 
 	@Test
 	@Tag("slow")
-	void lazyChainIsReported(CapturedOutput output) {
-		this.nodes.start(Shop.class, (builder) -> builder.sources(Servlet.class).lazyInitialization(true), KEYS);
-		assertThat(output).contains(ID + "decoding]");
+	void lazyChainIsChecked() {
+		assertThatException()
+			.isThrownBy(() -> this.nodes.start(Shop.class,
+					(builder) -> builder.sources(Servlet.class).lazyInitialization(true), KEYS))
+			.havingRootCause()
+			.withMessageContaining(ID + "decoding]");
 	}
 
 	@Test
@@ -176,11 +220,43 @@ class HttpTokenChecksTests {
 
 		@Bean
 		SecurityFilterChain mapping(HttpSecurity http) {
-			JwtAuthenticationConverter converter = new JwtAuthenticationConverter();
-			converter.setPrincipalClaimName("email");
 			return http.securityMatcher("/mail/**")
-				.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.jwtAuthenticationConverter(converter)))
+				.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.jwtAuthenticationConverter(byEmail())))
 				.build();
+		}
+
+	}
+
+	static class TwoDecoders {
+
+		@Bean
+		@Primary
+		JwtDecoder lenient() {
+			return NimbusJwtDecoder.withJwkSetUri(OTHER).build();
+		}
+
+		@Bean
+		JwtDecoder strict() {
+			return NimbusJwtDecoder.withJwkSetUri(OTHER).build();
+		}
+
+		@Bean
+		SecurityFilterChain chain(HttpSecurity http, @Qualifier("strict") JwtDecoder strict) {
+			return http.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.decoder(strict))).build();
+		}
+
+	}
+
+	static class Delegating {
+
+		@Bean
+		JwtDecoder decoder() {
+			return HttpTokenChecksTests::reject;
+		}
+
+		@Bean
+		SecurityFilterChain chain(HttpSecurity http, JwtDecoder decoder) {
+			return http.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.decoder(decoder::decode))).build();
 		}
 
 	}
@@ -196,6 +272,9 @@ class HttpTokenChecksTests {
 					case "converter" ->
 						server.jwt((jwt) -> jwt.jwtAuthenticationConverter(HttpTokenChecksTests::reject));
 					case "validator" -> server.jwt((jwt) -> jwt.decoder(decoder));
+					case "claims" -> server.jwt((jwt) -> jwt.jwtAuthenticationConverter(byEmail()));
+					case "resolver" -> server.authenticationManagerResolver(HttpTokenChecksTests::reject);
+					case "manager" -> server.jwt((jwt) -> jwt.authenticationManager(HttpTokenChecksTests::reject));
 					case "keys" -> server.jwt((jwt) -> jwt.jwkSetUri(OTHER));
 					case "introspector" ->
 						server.opaqueToken((token) -> token.introspector(HttpTokenChecksTests::reject));
@@ -218,6 +297,7 @@ class HttpTokenChecksTests {
 					case "converter" ->
 						server.jwt((jwt) -> jwt.jwtAuthenticationConverter(HttpTokenChecksTests::reject));
 					case "validator" -> server.jwt((jwt) -> jwt.jwtDecoder(decoder));
+					case "manager" -> server.jwt((jwt) -> jwt.authenticationManager(HttpTokenChecksTests::reject));
 					case "keys" -> server.jwt((jwt) -> jwt.jwkSetUri(OTHER));
 					case "introspector" ->
 						server.opaqueToken((token) -> token.introspector(HttpTokenChecksTests::reject));

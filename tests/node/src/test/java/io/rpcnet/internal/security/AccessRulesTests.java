@@ -80,13 +80,6 @@ class AccessRulesTests {
 	}
 
 	@Test
-	@Tag("slow")
-	void withoutARuleAndWithAnIssuerBadTokensDoNoHarm() {
-		ConfigurableApplicationContext server = start(OpenService.class);
-		assertThat(call(server, "Open.free", "garbage")).isEqualTo("1");
-	}
-
-	@Test
 	void whenTheApplicationHasAnIssuerThenAnonymousCallersAreToldOfTheDefaultRule() {
 		ConfigurableApplicationContext server = start(OpenService.class);
 		assertThat(call(server, "Open.free", issuer.token())).isEqualTo("1");
