@@ -96,6 +96,7 @@ class ArchitectureTests {
 			RouteTableFactory: the services, and their transactions and caches
 			ServerRuntimeFactory: the optional beans of Spring Security and JPA
 			TokenSettingsReader: the beans that properties name, and the optional OAuth 2 client
+			TokenCallersFactory: the web stack, whose decoder and introspector apply
 			""");
 
 	/** The classes whose job is to inspect or register beans, and the reason for each. */

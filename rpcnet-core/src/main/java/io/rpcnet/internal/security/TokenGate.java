@@ -24,6 +24,8 @@ import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.Voucher;
 import io.rpcnet.security.DpopWithoutProof;
 import io.rpcnet.security.SecurityProperties;
+import io.rpcnet.transport.ClientAuth;
+import io.rpcnet.transport.ServerProperties;
 
 /**
  * Identifies callers by the token of the request, else by the token of the connection,
@@ -157,8 +159,18 @@ public final class TokenGate implements CallGate {
 		return (this.tokens != null) ? new TokenVouchers(this.tokens, this.hasIssuer) : VoucherSource.WITHOUT_ISSUER;
 	}
 
-	/** Report the checks of an attached worker that its calls bypass with a voucher. */
-	public void checkVouchers() {
+	/**
+	 * Check at startup that some caller can satisfy the rules, and that vouchers bypass
+	 * no checks of the application.
+	 * @param ssl the TLS properties of the listener
+	 */
+	public void check(AccessRules rules, ServerProperties.Ssl ssl) {
+		if (!acceptsAnyPermission()) {
+			rules.requireReachable(rules.now(), certificates().granted());
+			if (!ssl.enabled() || ssl.clientAuth() == ClientAuth.NONE) {
+				rules.requireNoImpliedRule();
+			}
+		}
 		if (this.attached && this.tokens != null && this.tokens.isCustomized()) {
 			StartupWarning.UNVERIFIED_TOKENS.failFor("attach-to",
 					"Directors withhold tokens from this attached worker by default, so its decoder, introspector, "
