@@ -92,7 +92,7 @@ class OutgoingCallerTests {
 
 	private static final String NOBODY = "null of null";
 
-	private static final ThreadLocal<String> tenant = new ThreadLocal<>();
+	static final ThreadLocal<String> tenant = new ThreadLocal<>();
 
 	private static final ThreadLocal<String> locale = new ThreadLocal<>();
 
@@ -548,7 +548,7 @@ class OutgoingCallerTests {
 		return CompletableFuture.supplyAsync(code, (task) -> new Thread(task).start()).join();
 	}
 
-	private static <T> T as(String user, Supplier<T> code) {
+	static <T> T as(String user, Supplier<T> code) {
 		tenant.set(user + "-ltd");
 		locale.set(user + "'s");
 		try {
@@ -560,7 +560,7 @@ class OutgoingCallerTests {
 		}
 	}
 
-	private static String current() {
+	static String current() {
 		Authentication user = SecurityContextHolder.getContext().getAuthentication();
 		return ((user != null) ? user.getName() : null) + " of " + tenant.get();
 	}
