@@ -69,6 +69,7 @@
 		<concurrency-limits.version>0.5.4</concurrency-limits.version>
 		<dubbo.version>3.3.6</dubbo.version>
 		<error-prone.version>2.42.0</error-prone.version>
+		<guava.version>33.7.2-jre</guava.version>
 		<japicmp.version>0.27.0</japicmp.version>
 		<jaxb-api.version>2.3.1</jaxb-api.version>
 		<jazzer.version>0.30.0</jazzer.version>

@@ -12,11 +12,34 @@ import org.jspecify.annotations.Nullable;
 @Internal
 public interface CallIdentity {
 
+	/** The application itself, which calls with its own token or certificate. */
+	CallIdentity APPLICATION = new CallIdentity() {
+
+		@Override
+		public @Nullable Principal principal() {
+			return null;
+		}
+
+		@Override
+		public boolean hasToken() {
+			return true;
+		}
+
+	};
+
 	/**
 	 * Return the caller.
 	 * @return the caller, or null if the caller is not authenticated
 	 */
 	@Nullable Principal principal();
+
+	/**
+	 * Return whether a call that relays tokens would send one for this caller.
+	 * @return true if that is not known yet; false by default
+	 */
+	default boolean hasToken() {
+		return false;
+	}
 
 	/**
 	 * Return the identity of the caller that a context describes.

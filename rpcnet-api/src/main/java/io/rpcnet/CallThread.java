@@ -26,6 +26,14 @@ final class CallThread implements RpcContext.Scope {
 
 	private boolean exclusive;
 
+	private ThreadMark mark = ThreadMark.NONE;
+
+	/** The caller from which this thread got its {@link RpcCallLocal} values. */
+	private @Nullable CallerSnapshot valuesOwner;
+
+	/** The call whose MDC keys this thread has, although it does not handle that call. */
+	private @Nullable RpcContext logged;
+
 	private CallThread() {
 	}
 
@@ -64,6 +72,36 @@ final class CallThread implements RpcContext.Scope {
 		return handled != null && handled.incoming() == call;
 	}
 
+	ThreadMark mark() {
+		return this.mark;
+	}
+
+	/** Replace the mark, and return the previous one. */
+	ThreadMark setMark(ThreadMark mark) {
+		ThreadMark before = this.mark;
+		this.mark = mark;
+		leaveIfUnused();
+		return before;
+	}
+
+	@Nullable CallerSnapshot valuesOwner() {
+		return this.valuesOwner;
+	}
+
+	void setValuesOwner(@Nullable CallerSnapshot owner) {
+		this.valuesOwner = owner;
+		leaveIfUnused();
+	}
+
+	@Nullable RpcContext logged() {
+		return this.logged;
+	}
+
+	void setLogged(@Nullable RpcContext call) {
+		this.logged = call;
+		leaveIfUnused();
+	}
+
 	/** Return whether the innermost scope of the thread is that of another call. */
 	boolean isInOtherThan(RpcContext call) {
 		return this.entered != null && this.entered != call;
@@ -99,7 +137,8 @@ final class CallThread implements RpcContext.Scope {
 	}
 
 	private void leaveIfUnused() {
-		if (!this.permanent && !this.exclusive && this.current == null && this.entered == null) {
+		if (!this.permanent && !this.exclusive && this.current == null && this.entered == null
+				&& this.mark == ThreadMark.NONE && this.valuesOwner == null && this.logged == null) {
 			// Cheaper than remove(), and the entry refers to no class of the application
 			threads.set(null);
 		}
@@ -123,10 +162,10 @@ final class CallThread implements RpcContext.Scope {
 			return this;
 		}
 		if (isIn(call)) {
-			return call.makeCurrent();
+			return call.replaceCurrent();
 		}
 		// A task of the call emits many items, and restores the MDC itself when it ends
-		boolean hasMdc = idle && InternalRpcContext.isTaskOf(call) && call.hasOnlyKeys();
+		boolean hasMdc = idle && this.logged == call && call.hasOnlyKeys();
 		RpcContext.Scope mdc = hasMdc ? null : keepsMdc ? CallLabels.saveMdc() : CallLabels.hideMdc();
 		RpcContext before = this.current;
 		RpcContext outer = this.entered;

@@ -27,9 +27,6 @@ public final class InternalRpcContext {
 	/** The key under which Micrometer propagates the current observation. */
 	public static final String OBSERVATION_KEY = "micrometer.observation";
 
-	/** The call whose MDC keys this thread has because of {@link #propagateMdc}. */
-	private static final ThreadLocal<@Nullable RpcContext> propagated = new ThreadLocal<>();
-
 	private InternalRpcContext() {
 	}
 
@@ -48,7 +45,7 @@ public final class InternalRpcContext {
 	public static RpcContext incoming(CallLabels labels, String requestId, Map<String, String> metadata,
 			SocketAddress peer, @Nullable CallIdentity identity, boolean limited, long deadlineNanos) {
 		return new RpcContext(requestId, Map.of(), Map.copyOf(metadata), null, peer, labels, identity, limited,
-				deadlineNanos, null, null, false);
+				deadlineNanos, null, false);
 	}
 
 	/**
@@ -62,63 +59,53 @@ public final class InternalRpcContext {
 	}
 
 	/**
-	 * Return the incoming call that a context belongs to.
+	 * Return the caller on whose behalf a context makes calls.
 	 * @param context any context, or null
-	 * @return the context of the call, or null
+	 * @return the caller that it names, or in whose code it has become current; otherwise
+	 * null
 	 */
-	public static @Nullable RpcContext handled(@Nullable RpcContext context) {
-		return RpcContext.handled(context);
+	public static @Nullable CallerSnapshot caller(@Nullable RpcContext context) {
+		return (context != null) ? context.caller() : null;
 	}
 
 	/**
-	 * Return the context on whose behalf a context makes calls.
+	 * Return whether a context names a caller.
 	 * @param context any context, or null
-	 * @return the context of an incoming call, a captured context, or null
+	 * @return whether it is that of an incoming call, is captured, or is derived from one
+	 * of these
 	 */
-	public static @Nullable RpcContext caller(@Nullable RpcContext context) {
-		return RpcContext.caller(context);
+	public static boolean namesCaller(@Nullable RpcContext context) {
+		return context != null && context.namesCaller();
 	}
 
 	/**
-	 * Return the caller that {@link RpcContext#putInto} has written. Context propagation
-	 * never takes this value from a thread.
+	 * Return the caller of a Reactor context. Context propagation never takes this value
+	 * from a thread.
 	 * @param reactor the Reactor context
-	 * @return the context of an incoming call, a captured context, or null
+	 * @return the caller that was written last, or null
 	 */
-	public static @Nullable RpcContext writtenCaller(ContextView reactor) {
+	public static @Nullable CallerSnapshot writtenCaller(ContextView reactor) {
 		return RpcContext.written(reactor);
 	}
 
 	/**
-	 * Write a caller as {@link RpcContext#putInto} does, but without its options.
-	 * @param caller the context of an incoming call, or a captured context
+	 * Write the caller of a Reactor context.
+	 * @param caller the caller
 	 * @param reactor the Reactor context
 	 * @return the Reactor context with the caller
 	 */
-	public static Context writeCaller(RpcContext caller, Context reactor) {
-		return caller.writeAsCaller(reactor);
+	public static Context writeCaller(CallerSnapshot caller, Context reactor) {
+		return RpcContext.write(caller, reactor);
 	}
 
 	/**
-	 * Return options that make calls on behalf of a caller.
-	 * @param options any context; returned unchanged if it is a caller itself
-	 * @param caller the context of an incoming call, a captured context, or null
-	 * @return the combined context
+	 * Return the options of a context, as they are current in the code of a caller.
+	 * @param options any context
+	 * @param caller the caller, or null for none
+	 * @return the options
 	 */
-	public static RpcContext within(RpcContext options, @Nullable RpcContext caller) {
+	public static RpcContext within(RpcContext options, @Nullable CallerSnapshot caller) {
 		return options.within(caller);
-	}
-
-	/**
-	 * Return whether two contexts belong to the same incoming call, or both to none.
-	 * @param one any context, or null
-	 * @param other any context, or null
-	 * @return whether the calls are the same
-	 */
-	public static boolean areOfSameCall(@Nullable RpcContext one, @Nullable RpcContext other) {
-		RpcContext first = handled(one);
-		RpcContext second = handled(other);
-		return (first != null && second != null) ? first.incoming() == second.incoming() : first == second;
 	}
 
 	/**
@@ -132,38 +119,41 @@ public final class InternalRpcContext {
 	}
 
 	/**
-	 * Return whether a context comes from {@link RpcContext#capture()}.
-	 * @param context the context
-	 * @return whether it is captured, or derived from a captured context
-	 */
-	public static boolean isCaptured(RpcContext context) {
-		return context.isCaptured();
-	}
-
-	/**
-	 * Set what runs before {@link RpcContext#capture()} reads the values of a thread.
-	 * @param check warns if they may belong to another caller
-	 */
-	public static void onCapture(Runnable check) {
-		CapturedValues.check = check;
-	}
-
-	/**
-	 * Return the thread-locals that calls on behalf of a context pass on.
-	 * @param caller the context of an incoming call, or a captured context
-	 * @return the values, by the keys of their accessors
-	 */
-	public static ContextView values(RpcContext caller) {
-		return caller.values();
-	}
-
-	/**
-	 * Set the thread-locals that calls on behalf of an incoming call pass on.
+	 * Set what an incoming call has received.
 	 * @param call the context of the call
-	 * @param values the values, by the keys of their accessors
+	 * @param caller its caller, with the values
 	 */
-	public static void setValues(RpcContext call, ContextView values) {
-		call.values(values);
+	public static void setCaller(RpcContext call, CallerSnapshot caller) {
+		call.caller(caller);
+	}
+
+	/**
+	 * Return the caller from which this thread got its {@link RpcCallLocal} values.
+	 * @return the caller, or null if it got none
+	 */
+	public static @Nullable CallerSnapshot valuesOwner() {
+		CallThread thread = CallThread.find();
+		return (thread != null) ? thread.valuesOwner() : null;
+	}
+
+	/**
+	 * Set the caller from which this thread got its {@link RpcCallLocal} values.
+	 * @param owner the caller, or null for none
+	 */
+	public static void setValuesOwner(@Nullable CallerSnapshot owner) {
+		CallThread thread = (owner != null) ? CallThread.current() : CallThread.find();
+		if (thread != null) {
+			thread.setValuesOwner(owner);
+		}
+	}
+
+	/**
+	 * Make a context current on this thread, and change nothing else.
+	 * @param context the context
+	 * @return the scope, to be closed on the same thread
+	 */
+	public static RpcContext.Scope replaceCurrent(RpcContext context) {
+		return context.replaceCurrent();
 	}
 
 	/**
@@ -319,12 +309,12 @@ public final class InternalRpcContext {
 			return null;
 		}
 		RpcContext.Scope mdc = CallLabels.saveMdc();
-		RpcContext before = propagated.get();
-		propagated.set(call);
+		RpcContext before = logged();
+		CallThread.current().setLogged(call);
 		call.putKeys();
 		return () -> {
 			mdc.close();
-			propagated.set(before);
+			CallThread.current().setLogged(before);
 		};
 	}
 
@@ -334,12 +324,12 @@ public final class InternalRpcContext {
 	 * @return whether the MDC has the keys of a call
 	 */
 	public static boolean hasMdc() {
-		return RpcContext.handled() != null || propagated.get() != null;
+		return RpcContext.handled() != null || logged() != null;
 	}
 
-	/** Return whether this thread is in a scope of {@link #putMdc} for a call. */
-	static boolean isTaskOf(RpcContext call) {
-		return propagated.get() == call;
+	private static @Nullable RpcContext logged() {
+		CallThread thread = CallThread.find();
+		return (thread != null) ? thread.logged() : null;
 	}
 
 	/**
@@ -360,7 +350,7 @@ public final class InternalRpcContext {
 	 */
 	public static Runnable propagateMdc(Runnable task) {
 		RpcContext handled = RpcContext.handled();
-		RpcContext call = (handled != null) ? handled : propagated.get();
+		RpcContext call = (handled != null) ? handled : logged();
 		return (call != null && call.labels() != null) ? () -> runWithMdc(task, call) : task;
 	}
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
@@ -28,18 +29,16 @@ import reactor.util.context.ContextView;
  * in this order: the method argument, the Reactor context's value for the key {@code
  * RpcContext.class}, the thread's current context. A call made by a handler inherits the
  * request ID of the call being handled. It also cannot exceed that call's deadline, as
- * long as the original caller is waiting for a response.
+ * long as the original caller is waiting for a response. An inherited deadline never
+ * extends the timeout of a call.
  * <p>
  * Work that continues after the response keeps the request ID and the trace. Tags come
  * from the first of these sources that has any: this context, {@code @RpcClient}, the
- * method's properties, the contract's properties. With
- * {@code spring.reactor.context-propagation=auto}, Reactor can hide the thread's context
- * from a {@code Mono} or {@code Flux} unless {@code block()} or {@code contextCapture()}
- * is called. The client logs a warning if one of a method's first 200 calls may lose its
- * context in this way.
+ * method's properties, the contract's properties.
  * <p>
- * The context argument also determines whose token a call relays, if it comes from
- * {@link #capture()}, or if {@code rpcnet.client.token.relay-from} is {@code explicit}.
+ * The context of an incoming call, a {@linkplain #capture() captured} context and those
+ * derived from them also name a caller: calls relay its token, and send its
+ * {@link RpcCallLocal} values. {@link io.rpcnet.client.RelayFrom} has the rule.
  * <p>
  * A contract module whose tests create a context needs the starter in the test scope.
  *
@@ -47,7 +46,10 @@ import reactor.util.context.ContextView;
  */
 public final class RpcContext {
 
-	private static final Object HANDLED = RpcContext.class.getName() + ".handled";
+	/**
+	 * The key of the caller in a Reactor context. Context propagation never copies it.
+	 */
+	private static final Object CALLER = CallerSnapshot.class;
 
 	private final @Nullable String requestId;
 
@@ -67,9 +69,6 @@ public final class RpcContext {
 
 	private final long deadlineNanos;
 
-	/** The incoming or captured context that was current when this one became current. */
-	private final @Nullable RpcContext handled;
-
 	/** The incoming call that this context was derived from with {@link #mutate()}. */
 	private final @Nullable RpcContext origin;
 
@@ -84,16 +83,19 @@ public final class RpcContext {
 	/** Null once the call has ended, because applications may keep the context. */
 	private @Nullable IncomingCall call;
 
-	/** The thread-locals that calls on behalf of this context pass on, or null. */
-	private volatile @Nullable ContextView values;
+	/**
+	 * The caller that this context has captured, or within whose code it has become
+	 * current. An incoming call has one only if it has received values.
+	 */
+	private volatile @Nullable CallerSnapshot caller;
 
 	/** Whether this context comes from {@link #capture()}. Set before it is published. */
 	private boolean captured;
 
 	RpcContext(@Nullable String requestId, Map<String, String> tags, Map<String, String> metadata,
 			@Nullable String affinity, @Nullable SocketAddress peer, @Nullable CallLabels labels,
-			@Nullable CallIdentity identity, boolean limited, long deadlineNanos, @Nullable RpcContext handled,
-			@Nullable RpcContext origin, boolean inheritsDeadline) {
+			@Nullable CallIdentity identity, boolean limited, long deadlineNanos, @Nullable RpcContext origin,
+			boolean inheritsDeadline) {
 		this.requestId = requestId;
 		this.tags = tags;
 		this.metadata = metadata;
@@ -103,7 +105,6 @@ public final class RpcContext {
 		this.identity = identity;
 		this.limited = limited;
 		this.deadlineNanos = deadlineNanos;
-		this.handled = handled;
 		this.origin = origin;
 		this.inheritsDeadline = inheritsDeadline;
 	}
@@ -134,31 +135,44 @@ public final class RpcContext {
 	 * caller of the RPC call being handled. A call that gets the result as its argument,
 	 * or through {@link #putInto}, relays the token of that caller and the values of
 	 * {@link RpcCallLocal} beans, and joins its trace, whichever thread makes it. In a
-	 * handler, the token is always that of the call being handled. Call this method at
-	 * the start of a controller or handler, not in a callback.
+	 * handler, the token is always that of the call being handled.
+	 * <p>
+	 * Call this method at the start of a controller or handler. In a callback that
+	 * another caller may have triggered, the caller is unknown, so a call that needs it
+	 * fails. On WebFlux, the thread has a caller only with
+	 * {@code spring.reactor.context-propagation=auto}.
 	 * <p>
 	 * The result also has the options of the {@link #current() current context}, but not
-	 * the metadata of the call being handled. If the current context is itself captured,
-	 * the result has its caller and values instead of the thread's. On WebFlux, the
-	 * thread has a user only with {@code spring.reactor.context-propagation=auto}.
-	 * <p>
-	 * A handler that has changed the value of an {@code RpcCallLocal} must pass on the
-	 * result of this method instead of its own context, so that the call sends the new
-	 * value. If the captured context has no trace, a call joins the trace of the thread
-	 * that makes it.
+	 * the metadata of the call being handled. A handler that has changed the value of an
+	 * {@code RpcCallLocal} must pass the result of this method to other threads instead
+	 * of its own context. If the captured context has no trace, a call joins the trace of
+	 * the thread that makes it.
 	 * @return the context, which is anonymous if the thread has no caller
 	 */
 	public static RpcContext capture() {
+		return capture(Runtime.CALLERS.capture());
+	}
+
+	/**
+	 * Like {@link #capture()}, but for calls as this application instead of the thread's
+	 * user. Such a call relays no token. It sends the application's own token if there is
+	 * one, and otherwise its certificate identifies it.
+	 * @return the context
+	 */
+	public static RpcContext asApplication() {
+		CallerSnapshot found = Runtime.CALLERS.capture();
+		CallerDoubt doubt = found.doubt();
+		return capture(new CallerSnapshot(found.source(), found.call(), CallIdentity.APPLICATION, found.values(),
+				found.entries(), (doubt != null) ? CallerDoubt.of(doubt.reason(), false, doubt.values()) : null, null));
+	}
+
+	private static RpcContext capture(CallerSnapshot caller) {
 		RpcContext current = current();
-		RpcContext caller = caller(current);
-		RpcContext handled = handled(caller);
-		Builder builder = (current != null && current != handled) ? current.mutate() : builder();
-		if (handled != null) {
-			builder.requestId = (builder.requestId != null) ? builder.requestId : handled.requestId;
-			builder.handled = handled;
+		Builder builder = (current != null && current.peer == null) ? current.mutate() : builder();
+		if (builder.requestId == null && caller.call() != null) {
+			builder.requestId = caller.call().requestId;
 		}
-		builder.values = CapturedValues.of(caller);
-		builder.captured = true;
+		builder.captured = caller;
 		return builder.build();
 	}
 
@@ -187,9 +201,7 @@ public final class RpcContext {
 		builder.deadlineNanos = this.deadlineNanos;
 		builder.origin = (this.origin == null && this.peer != null) ? this : this.origin;
 		builder.inheritsDeadline = this.origin == null || this.inheritsDeadline;
-		builder.handled = this.captured ? this.handled : null;
-		builder.values = this.values;
-		builder.captured = this.captured;
+		builder.captured = this.captured ? this.caller : null;
 		return builder;
 	}
 
@@ -212,12 +224,18 @@ public final class RpcContext {
 	 */
 	public static @Nullable RpcContext handled(ContextView context) {
 		RpcContext handled = handled(from(context));
-		return (handled != null) ? handled : handled(written(context));
+		CallerSnapshot written = (handled == null) ? written(context) : null;
+		return (written != null) ? written.call() : handled;
 	}
 
-	/** Return the caller that {@link #putInto} has written, which no thread supplies. */
-	static @Nullable RpcContext written(ContextView context) {
-		return context.getOrDefault(HANDLED, null);
+	// An incoming call receives its values after it has written its context
+	static @Nullable CallerSnapshot written(ContextView context) {
+		Object found = context.getOrDefault(CALLER, null);
+		return (found instanceof RpcContext named) ? named.caller() : (CallerSnapshot) found;
+	}
+
+	static Context write(CallerSnapshot caller, Context context) {
+		return context.put(CALLER, caller);
 	}
 
 	/**
@@ -230,40 +248,43 @@ public final class RpcContext {
 	}
 
 	static @Nullable RpcContext handled(@Nullable RpcContext context) {
-		return (context == null || context.peer != null) ? context : handled(context.handled);
+		if (context == null || context.peer != null) {
+			return context;
+		}
+		CallerSnapshot caller = context.caller;
+		return (caller != null) ? caller.call() : null;
 	}
 
-	/** Return the incoming or captured context on whose behalf a context makes calls. */
-	static @Nullable RpcContext caller(@Nullable RpcContext context) {
-		return (context == null || context.peer != null || context.captured) ? context : context.handled;
+	/** Return the caller on whose behalf this context makes calls, or null. */
+	@Nullable CallerSnapshot caller() {
+		CallerSnapshot known = (this.peer != null) ? incoming().caller : this.caller;
+		if (this.peer == null || (known != null && this.origin == null)) {
+			return known;
+		}
+		return new CallerSnapshot(CallerSnapshot.Source.HANDLER, this, this.identity,
+				(known != null) ? known.values() : Map.of(), (known != null) ? known.entries() : Context.empty(), null,
+				null);
 	}
 
-	boolean isCaptured() {
-		return this.captured;
+	void caller(CallerSnapshot caller) {
+		this.caller = caller;
 	}
 
-	ContextView values() {
-		ContextView known = this.values;
-		return (known != null) ? known : Context.empty();
-	}
-
-	void values(ContextView values) {
-		this.values = values;
+	/** Return whether this context names a caller, and does not only have options. */
+	boolean namesCaller() {
+		return this.peer != null || this.captured;
 	}
 
 	/**
 	 * Put this context into a Reactor context, under the key {@code RpcContext.class}:
-	 * {@code mono.contextWrite(context::putInto)}.
+	 * {@code mono.contextWrite(context::putInto)}. If this context names a caller, the
+	 * calls of that publisher are made on its behalf.
 	 * @param context the Reactor context
 	 * @return the Reactor context with this context
 	 */
 	public Context putInto(Context context) {
 		Context added = context.put(RpcContext.class, this);
-		return (caller(this) == this) ? writeAsCaller(added) : added;
-	}
-
-	Context writeAsCaller(Context context) {
-		return context.put(HANDLED, this);
+		return namesCaller() ? added.put(CALLER, this) : added;
 	}
 
 	/**
@@ -278,21 +299,31 @@ public final class RpcContext {
 
 	/**
 	 * Make this context current on this thread. Calls that the thread makes use it until
-	 * the scope is closed.
+	 * the scope is closed. If this context names a caller, they are made on its behalf,
+	 * even in a callback, and the thread gets that caller's {@link RpcCallLocal} values.
 	 * @return the scope, to be closed on the same thread; it restores the previous
 	 * context
 	 */
 	public Scope makeCurrent() {
-		CallThread thread = CallThread.current();
-		RpcContext before = thread.context();
-		thread.bringIn(within(before));
-		return () -> restore(before);
+		CallerSnapshot named = namesCaller() ? caller() : null;
+		if (named == null) {
+			return replaceCurrent();
+		}
+		Scope assigned = Runtime.CALLERS.assign(named);
+		Scope replaced = replaceCurrent();
+		return () -> {
+			try (assigned) {
+				replaced.close();
+			}
+		};
 	}
 
-	/** Return what becomes current when this context replaces another. */
-	RpcContext within(@Nullable RpcContext before) {
-		RpcContext handled = (caller(this) != this) ? caller(before) : null;
-		return (handled != null) ? during(handled) : this;
+	Scope replaceCurrent() {
+		CallThread thread = CallThread.current();
+		RpcContext before = thread.context();
+		CallerSnapshot outer = (before != null && !namesCaller()) ? before.caller() : null;
+		thread.bringIn((outer != null) ? within(outer) : this);
+		return () -> restore(before);
 	}
 
 	/** Return this context with other metadata, which is not copied. */
@@ -300,9 +331,14 @@ public final class RpcContext {
 		return mutate().build(entries);
 	}
 
-	private RpcContext during(RpcContext handled) {
-		return new RpcContext(this.requestId, this.tags, this.metadata, this.affinity, null, null, null, this.limited,
-				this.deadlineNanos, handled, this.origin, this.inheritsDeadline);
+	/**
+	 * Return the options of this context, as they are current in the code of a caller.
+	 */
+	RpcContext within(@Nullable CallerSnapshot caller) {
+		RpcContext options = new RpcContext(this.requestId, this.tags, this.metadata, this.affinity, null, null, null,
+				this.limited, this.deadlineNanos, this.origin, this.inheritsDeadline);
+		options.caller = caller;
+		return options;
 	}
 
 	static void restore(@Nullable RpcContext context) {
@@ -426,12 +462,19 @@ public final class RpcContext {
 	/**
 	 * Return the authenticated caller. The caller is identified by the first of these
 	 * that is present: the call's token, the connection's token, the connection's
-	 * certificate.
+	 * certificate. A {@linkplain #capture() captured} context has the user that it has
+	 * captured.
 	 * @return the caller, which is an {@code Authentication} if Spring Security is used;
-	 * null if the caller is not authenticated, and always null on the client
+	 * null if the caller is not authenticated, or if this context only has options
+	 * @throws IllegalStateException if the context was captured where the user is unknown
 	 */
 	public @Nullable Principal principal() {
-		return (this.identity != null) ? this.identity.principal() : null;
+		CallerSnapshot caller = this.captured ? this.caller : null;
+		if (caller != null && caller.doubt() != null && caller.doubt().token()) {
+			throw caller.doubt().toException("The captured context has no user");
+		}
+		CallIdentity user = (caller != null) ? caller.user() : this.identity;
+		return (user != null) ? user.principal() : null;
 	}
 
 	/**
@@ -491,6 +534,15 @@ public final class RpcContext {
 
 	}
 
+	/** Loads the runtime when a context first needs it. */
+	private static final class Runtime {
+
+		static final ThreadCallers CALLERS = ServiceLoader.load(ThreadCallers.class, RpcContext.class.getClassLoader())
+			.findFirst()
+			.orElseThrow(() -> new IllegalStateException("RpcContext needs the dependency rpcnet-spring-boot-starter"));
+
+	}
+
 	/** Builds a context. Not thread-safe. */
 	public static final class Builder {
 
@@ -516,11 +568,7 @@ public final class RpcContext {
 
 		private boolean inheritsDeadline;
 
-		private @Nullable RpcContext handled;
-
-		private @Nullable ContextView values;
-
-		private boolean captured;
+		private @Nullable CallerSnapshot captured;
 
 		private Builder() {
 		}
@@ -610,10 +658,9 @@ public final class RpcContext {
 
 		private RpcContext build(Map<String, String> entries) {
 			RpcContext built = new RpcContext(this.requestId, Map.copyOf(this.tags), entries, this.affinity, this.peer,
-					this.labels, this.identity, this.limited, this.deadlineNanos, this.handled, this.origin,
-					this.inheritsDeadline);
-			built.values = this.values;
-			built.captured = this.captured;
+					this.labels, this.identity, this.limited, this.deadlineNanos, this.origin, this.inheritsDeadline);
+			built.caller = this.captured;
+			built.captured = this.captured != null;
 			return built;
 		}
 

@@ -5,39 +5,44 @@ package io.rpcnet.client;
  * and the values of {@link io.rpcnet.RpcCallLocal} beans.
  * <p>
  * A blocking, future or suspend method resolves its caller when it is invoked, and a
- * publisher or a broadcast once for each subscription. The first of these that exists is
- * the caller:
+ * publisher or a broadcast once for each subscription. The first of these is the caller:
  * <ol>
- * <li>a context argument from {@link io.rpcnet.RpcContext#capture()}; in explicit mode,
- * also that of a handler</li>
- * <li>the caller in the Reactor context; in explicit mode, only one that a handler or
- * {@link io.rpcnet.RpcContext#putInto} has written</li>
- * <li>the request on WebFlux</li>
- * <li>the thread, where a user or values in the Reactor context replace its own</li>
+ * <li>the context argument, if it is {@linkplain io.rpcnet.RpcContext#capture()
+ * captured}, that of a handler, or derived from one of these</li>
+ * <li>the caller in the subscriber's Reactor context, or in the {@code ReactorContext} of
+ * a coroutine. What a handler, WebFlux or {@link io.rpcnet.RpcContext#putInto} has
+ * written wins over what was copied from a thread</li>
+ * <li>the thread, if it is the call's own</li>
  * </ol>
- * The token, the values, the inherited deadline and the request ID of all attempts come
- * from this caller. A fallback and the function of a broadcast run with its
- * thread-locals. So do client interceptors, if the call relays a token, sends values or
- * has a fallback. A stage of a future resolves its caller when it is attached.
+ * A thread is not the call's own in a callback that another caller may have triggered:
+ * <ul>
+ * <li>a stage of a plain {@code CompletableFuture} that runs because the future
+ * completes, or on an executor</li>
+ * <li>a subscriber of a Reactor sink, or of {@code create}, {@code cache} or
+ * {@code share}, unless it gets a value that was cached before</li>
+ * <li>a listener of a Guava future, a fork-join task that runs while another waits, or an
+ * unconfined coroutine that another one resumes</li>
+ * </ul>
+ * There, a call that would send the thread's token or values fails with an
+ * {@link IllegalStateException}, unless {@link io.rpcnet.RpcContext#makeCurrent()} names
+ * its caller. A call also fails if it finds no caller, but runs in the completion of a
+ * call that had one, or if its publisher was created or first subscribed to on a thread
+ * that had one. Any other call without a caller is anonymous.
  * <p>
- * A Kotlin {@code suspend} function finds its caller in the {@code ReactorContext} of its
- * coroutine, as a {@code Mono} does in the Reactor context. A call continues the trace of
- * its caller.
- * <p>
- * A subscription never gets the caller of an earlier one, because users may share a
- * publisher. If an earlier one found its caller on a thread and a later one finds none,
- * the call is anonymous and logs a warning; in explicit mode, it fails again. Advice on a
- * typed client, such as {@code @Retryable}, keeps the caller when it subscribes again.
+ * The token, the values, the trace, the inherited deadline and the request ID of all
+ * attempts come from the caller, also if advice such as {@code @Retryable} repeats the
+ * call. A fallback and the function of a broadcast run with its thread-locals. So do
+ * client interceptors, if the call relays a token, sends values or has a fallback. A
+ * stage of a typed client's future keeps the caller that has attached it.
  *
  * @since 0.1.0
  */
 public enum RelayFrom {
 
 	/**
-	 * In the Reactor context, and otherwise on the thread that makes the call. If callers
-	 * share a sink, a future or a list of callbacks, that thread may be working for
-	 * another caller. Of all context arguments, only one from
-	 * {@link io.rpcnet.RpcContext#capture()} overrides the thread.
+	 * In a context, and otherwise on the thread that makes the call. Like Spring
+	 * Security, RpcNet cannot recognize another user's callback in a list that the
+	 * application manages itself, or a task that such a callback has started.
 	 */
 	THREAD,
 

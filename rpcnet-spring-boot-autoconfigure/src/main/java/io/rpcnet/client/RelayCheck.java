@@ -10,21 +10,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.util.ClassUtils;
-import reactor.core.publisher.Hooks;
 
 import io.rpcnet.internal.client.ClientCall;
 import io.rpcnet.internal.client.ClientMethod;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.security.SpringSecurityContexts;
 import io.rpcnet.internal.server.route.RouteTable;
 
 /**
- * Warns once if a reactive handler or a pooled thread could relay another caller's token
- * or values. A blocking or future method has no subscriber, so it takes them from the
- * thread that happens to run an operator.
+ * Warns once if the calls of a reactive handler or controller could lose their caller
+ * unnoticed. A blocking or future method has no subscriber, so it takes its caller from
+ * the thread that happens to run an operator.
  */
 final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 
@@ -35,9 +33,6 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 
 	// The logger of the warnings that calls give for the same reason
 	private static final Logger logger = LoggerFactory.getLogger(ClientCall.class);
-
-	private static final boolean securityPresent = ClassUtils.isPresent(
-			"org.springframework.security.core.context.SecurityContextHolder", RelayCheck.class.getClassLoader());
 
 	private final ObjectProvider<RouteTable> routes;
 
@@ -57,7 +52,7 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 
 	/** Warn if the application asks for automatic propagation, but does not get it. */
 	static void warnIfPropagationIsOff() {
-		if (!Hooks.isAutomaticContextPropagationEnabled()) {
+		if (!ReactorPropagation.isAutomatic()) {
 			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(PROPAGATION, logger,
 					"'{}=auto' has no effect, so Reactor's operators do not get the token, trace and other "
 							+ "thread-locals of their call. Add the dependency {}",
@@ -71,15 +66,7 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 			.filter((method) -> !method.callers().isExplicit())
 			.filter(ClientMethod::sendsCaller)
 			.map(ClientMethod::contractMethod), false);
-		if (relayed != null && securityPresent && SpringSecurityContexts.areInherited()
-				&& !this.warned.getAndSet(true)) {
-			StartupWarning.RELAY_FROM_THREAD.report(logger,
-					"Blocking and future methods such as '{}' take relayed tokens from the current thread. With "
-							+ "MODE_INHERITABLETHREADLOCAL, a pooled thread keeps the user who caused its creation. Remove "
-							+ "that strategy, or set 'rpcnet.client.token.relay-from=explicit'",
-					relayed);
-		}
-		if (relayed == null || Hooks.isAutomaticContextPropagationEnabled()) {
+		if (relayed == null || ReactorPropagation.isAutomatic()) {
 			return;
 		}
 		String handler = findFirst(this.routes.stream()
@@ -89,9 +76,8 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 		if ((handler != null || this.webFlux) && !this.warned.getAndSet(true)) {
 			StartupWarning.RELAY_FROM_THREAD.report(logger,
 					"Blocking and future methods such as '{}' take relayed tokens and RpcCallLocal values from the "
-							+ "current thread. If {} calls one, that thread may work for another user, or for none. Set "
-							+ "'rpcnet.client.token.relay-from=explicit'. Alternatively, set '{}=auto' and add the dependency "
-							+ "{}, which covers Reactor's operators, but not shared futures and caches",
+							+ "current thread. If {} calls one on a thread without a caller, the call is anonymous. "
+							+ "Set '{}=auto' and add the dependency {}, or set 'rpcnet.client.token.relay-from=explicit'",
 					relayed, (handler != null) ? "an operator of a reactive handler such as '" + handler + "'"
 							: "a WebFlux controller",
 					PROPAGATION, JAR);

@@ -3,7 +3,6 @@ package io.rpcnet.observability;
 import io.micrometer.observation.Observation;
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.ObservedSpan;
 import io.rpcnet.internal.wire.TraceParent;
@@ -20,7 +19,7 @@ final class ClientSpan extends ObservedSpan {
 	private final @Nullable String baggage;
 
 	/** Why the call is about to be sent again, or null. */
-	private volatile @Nullable RetryReason repeated;
+	private volatile @Nullable String repeated;
 
 	ClientSpan(Observation observation, RpcClientObservationContext context, @Nullable String baggage) {
 		super(observation, context::ended);
@@ -41,7 +40,7 @@ final class ClientSpan extends ObservedSpan {
 
 	@Override
 	public void sentTo(String node) {
-		RetryReason reason = this.repeated;
+		String reason = this.repeated;
 		if (reason != null) {
 			this.repeated = null;
 			event("rpc.retry", "%s: sent to %s after %s".formatted(reason, Printable.text(node),
@@ -51,7 +50,7 @@ final class ClientSpan extends ObservedSpan {
 	}
 
 	@Override
-	public void repeated(RetryReason reason) {
+	public void repeated(String reason) {
 		this.repeated = reason;
 	}
 

@@ -11,8 +11,8 @@ import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.observability.PropagatedTrace;

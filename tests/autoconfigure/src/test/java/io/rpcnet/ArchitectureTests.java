@@ -61,7 +61,7 @@ class ArchitectureTests {
 			Set.of("http", "migration"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
 			Set.of("operations.endpoint"), Set.of("operations"), Set.of("operations.view"),
 			Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
-			Set.of("client", "server", "cloud"), Set.of("server.route", "client.context", "client.settings"),
+			Set.of("client", "server", "cloud"), Set.of("server.route", "client.result", "client.settings"),
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
 			Set.of("balancer.strategy"), Set.of("balancer.node"),
 			Set.of("balancer.discovery", "security.review", "security.introspection"),

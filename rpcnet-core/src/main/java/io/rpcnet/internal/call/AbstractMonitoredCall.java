@@ -4,6 +4,7 @@ import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.context.CallSpan;
 
 /**
  * What incoming and outgoing calls both record for their monitor and their span.

@@ -5,6 +5,7 @@ import java.net.SocketAddress;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.wire.TraceParent;
 

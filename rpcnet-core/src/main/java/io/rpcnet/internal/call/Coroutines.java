@@ -20,10 +20,12 @@ import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.context.ThreadScope;
+import io.rpcnet.internal.context.CallerScope;
+import io.rpcnet.internal.context.ThreadCaller;
 
 /**
  * Converts between Kotlin's coroutines and Reactor. This is the only class that refers to
@@ -135,12 +137,13 @@ public final class Coroutines {
 		@Override
 		public RpcContext.@Nullable Scope updateThreadContext(CoroutineContext context) {
 			ReactorContext reactor = context.get(ReactorContext.Key);
-			if (reactor != null && reactor.getContext().hasKey(ThreadScope.class)) {
-				return reactor.getContext().get(ThreadScope.class).enter();
+			CallerSnapshot caller = (reactor != null) ? InternalRpcContext.writtenCaller(reactor.getContext()) : null;
+			if (caller != null && caller.scope() != null) {
+				return caller.scope().get();
 			}
 			RpcContext handled = (reactor != null) ? RpcContext.handled(reactor.getContext()) : null;
 			IncomingCall call = (handled != null) ? InternalRpcContext.call(handled) : null;
-			return (call != null) ? call.enterQuietly() : null;
+			return (call != null) ? CallerScope.nest(call.enterQuietly(), ThreadCaller.claim(null)) : null;
 		}
 
 		@Override

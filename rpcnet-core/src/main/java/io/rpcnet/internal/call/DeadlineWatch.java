@@ -7,12 +7,11 @@ import java.util.function.Supplier;
 
 import io.netty.util.internal.PlatformDependent;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Hooks;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.context.ThreadLocals;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -69,8 +68,7 @@ final class DeadlineWatch {
 	// timers of all others
 	@SuppressWarnings("try")
 	private void beginRounds() {
-		try (RpcContext.Scope hidden = Hooks.isAutomaticContextPropagationEnabled() ? ThreadLocals.only(Context.empty())
-				: null) {
+		try (RpcContext.Scope hidden = ReactorPropagation.restore(Context.empty())) {
 			schedule(this::round, PERIOD);
 		}
 	}

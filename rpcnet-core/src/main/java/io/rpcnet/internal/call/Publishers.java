@@ -6,7 +6,6 @@ import org.reactivestreams.Publisher;
 import org.springframework.core.ReactiveAdapter;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
-import reactor.util.context.Context;
 
 /**
  * Creates publishers, and converts the reactive values of applications to them.
@@ -22,19 +21,19 @@ public final class Publishers {
 	/**
 	 * Like {@code Flux.deferContextual}, for a stream that sets the thread-locals itself.
 	 * Automatic context propagation then does not restore them for each item.
-	 * @param factory creates the stream for the context of a subscriber
+	 * @param factory creates the stream for a subscriber
 	 */
-	public static <T> Flux<T> defer(Function<Context, Flux<T>> factory) {
+	public static <T> Flux<T> defer(Function<CoreSubscriber<?>, Flux<T>> factory) {
 		return new Flux<>() {
 
 			@Override
 			public void subscribe(CoreSubscriber<? super T> actual) {
-				create(actual.currentContext()).subscribe(actual);
+				create(actual).subscribe(actual);
 			}
 
-			private Flux<T> create(Context context) {
+			private Flux<T> create(CoreSubscriber<?> subscriber) {
 				try {
-					return factory.apply(context);
+					return factory.apply(subscriber);
 				}
 				catch (RuntimeException ex) {
 					return Flux.error(ex);
@@ -51,8 +50,12 @@ public final class Publishers {
 	 * @return the publisher
 	 */
 	public static Publisher<Object> of(ReactiveAdapter adapter, Object value) {
-		return FLOW.equals(adapter.getReactiveType().getName()) ? Coroutines.collect(value)
-				: adapter.toPublisher(value);
+		return isFlow(adapter) ? Coroutines.collect(value) : adapter.toPublisher(value);
+	}
+
+	/** Return whether an adapter is that of Kotlin's {@code Flow}. */
+	public static boolean isFlow(ReactiveAdapter adapter) {
+		return FLOW.equals(adapter.getReactiveType().getName());
 	}
 
 }

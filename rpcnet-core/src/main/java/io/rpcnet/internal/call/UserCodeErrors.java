@@ -7,10 +7,9 @@ import org.slf4j.LoggerFactory;
 import reactor.core.CoreSubscriber;
 import reactor.core.Exceptions;
 import reactor.core.Scannable;
-import reactor.core.publisher.Hooks;
 
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.context.ThreadLocals;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -88,8 +87,8 @@ public final class UserCodeErrors {
 			return;
 		}
 		Throwable failure = call.thrown(thrown);
-		boolean restores = waiting != subscriber && Hooks.isAutomaticContextPropagationEnabled();
-		try (RpcContext.Scope scope = restores ? ThreadLocals.only(waiting.currentContext()) : null) {
+		try (RpcContext.Scope scope = (waiting != subscriber) ? ReactorPropagation.restore(waiting.currentContext())
+				: null) {
 			terminate(waiting, failure, call);
 		}
 	}
@@ -109,7 +108,7 @@ public final class UserCodeErrors {
 
 	// Such an operator of a Mono terminates with its item, but does not report that
 	private static boolean onlyPropagates(Scannable operator) {
-		return Hooks.isAutomaticContextPropagationEnabled() && operator.stepName().startsWith("contextWrite");
+		return ReactorPropagation.isAutomatic() && operator.stepName().startsWith("contextWrite");
 	}
 
 	/**

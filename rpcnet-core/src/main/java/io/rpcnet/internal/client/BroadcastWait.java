@@ -14,13 +14,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 import reactor.core.publisher.Signal;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -29,11 +31,14 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.BroadcastNodes;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.FutureThreads;
-import io.rpcnet.internal.client.context.LoggedSubscriber;
-import io.rpcnet.internal.credentials.CallerSource;
-import io.rpcnet.internal.credentials.ResolvedCaller;
+import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.client.result.FutureThreads;
+import io.rpcnet.internal.client.result.ResultSubscriber;
+import io.rpcnet.internal.client.result.ScopedPublishers;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerResolver;
+import io.rpcnet.internal.context.CallerScope;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -67,31 +72,36 @@ public final class BroadcastWait {
 	 * Make calls as soon as their nodes are known.
 	 * @param calls makes the calls
 	 */
-	public <R> Flux<R> call(BroadcastNodes nodes, CallerSource callers, Function<List<Node>, Flux<R>> calls) {
-		// Reactor restores the thread-locals around a contextWrite
-		return resolveAndCall(nodes, callers, calls)
-			.transformDeferredContextual((results, reactor) -> CallerScope.needsPropagation(reactor)
-					? results.contextWrite(Function.identity()) : results);
+	public <R> Flux<R> call(BroadcastNodes nodes, CallerResolver callers, Function<List<Node>, Flux<R>> calls) {
+		CallerLookup lookup = new CallerLookup(callers, null, true).forPublisher();
+		// Reactor restores the thread-locals around a contextWrite, but not around hide()
+		Flux<R> results = resolveAndCall(nodes, lookup, calls).hide();
+		return Publishers.defer((subscriber) -> ReactorPropagation.isMissing(subscriber.currentContext())
+				? results.contextWrite(Function.identity()) : results)
+			.hide();
 	}
 
-	private <R> Flux<R> resolveAndCall(BroadcastNodes nodes, CallerSource callers,
-			Function<List<Node>, Flux<R>> calls) {
-		return Flux.deferContextual((reactor) -> {
-			CallerScope scope = CallerScope.of(callers, null, reactor, this.tracer);
+	private <R> Flux<R> resolveAndCall(BroadcastNodes nodes, CallerLookup lookup, Function<List<Node>, Flux<R>> calls) {
+		return Publishers.defer((subscriber) -> {
+			Context reactor = subscriber.currentContext();
+			CallerScope scope = new CallerScope(lookup.resolve(reactor, subscriber), reactor,
+					(this.tracer != null) ? this.tracer.unobserved() : null);
 			BroadcastNodes.Search search = nodes.search();
 			CompletableFuture<@Nullable Signal<List<Node>>> pending = withDeadline(nodes.contract(), search.nodes(),
-					scope.caller())
+					scope.caller(), reactor)
 				.materialize()
 				.toFuture();
 			// The subscriber can cancel while its thread waits, as timeout() does
 			return Mono.fromSupplier(() -> pending.isDone() || waitOnThisThread(pending, search.outage()))
 				.doOnCancel(() -> pending.cancel(false))
 				.filter((done) -> !pending.isCancelled())
-				.flatMapMany((done) -> done
-						? Mono.justOrEmpty(pending.join())
-							.<List<Node>>dematerialize()
-							.flatMapMany((found) -> callNow(Flux.defer(() -> calls.apply(found)), scope))
-						: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, scope));
+				.flatMapMany(
+						(done) -> done
+								? Mono.justOrEmpty(pending.join())
+									.<List<Node>>dematerialize()
+									.flatMapMany((found) -> ScopedPublishers.around(scope,
+											Flux.defer(() -> calls.apply(found))))
+								: callLater(nodes.contract(), Mono.fromFuture(pending).dematerialize(), calls, scope));
 		});
 	}
 
@@ -142,19 +152,19 @@ public final class BroadcastWait {
 	private <R> Flux<R> callLater(String contract, Mono<List<Node>> nodes, Function<List<Node>, Flux<R>> calls,
 			CallerScope scope) {
 		Scheduler scheduler = Schedulers.isInNonBlockingThread() ? RpcScheduler.CALLS.get() : FutureThreads.scheduler();
-		Flux<R> results = nodes.publishOn(scheduler)
+		return nodes.publishOn(scheduler)
 			.doOnNext((found) -> warnOfInterceptors(contract))
-			.flatMapMany((found) -> scope.defer(() -> withCaller(calls.apply(found), scope), scheduler));
-		RpcContext handled = scope.caller().handled();
-		return (handled != null) ? withMdc(results, handled) : results;
+			.flatMapMany((found) -> ScopedPublishers.defer(scope, () -> calls.apply(found), scheduler))
+			.hide()
+			.transform(Operators.<R, R>lift((source, actual) -> ResultSubscriber.of(actual, scope.caller(), true)));
 	}
 
 	// The method and its timeout are unknown until the function of the broadcast has run
-	private static Mono<List<Node>> withDeadline(String contract, Mono<List<Node>> nodes, ResolvedCaller caller) {
-		RpcContext options = caller.options();
-		RpcContext handled = caller.handled();
+	private static Mono<List<Node>> withDeadline(String contract, Mono<List<Node>> nodes, CallerSnapshot caller,
+			ContextView reactor) {
+		RpcContext options = CallerResolver.options(caller, reactor);
 		Duration limit = CallDeadline.earlier((options != null) ? options.remaining() : null,
-				(handled != null) ? handled.remaining() : null);
+				CallDeadline.inherited(caller));
 		if (limit == null) {
 			return nodes;
 		}
@@ -170,24 +180,6 @@ public final class BroadcastWait {
 					+ "If they read a thread-local of the application, declare an RpcCallLocal bean or register a "
 					+ "ThreadLocalAccessor for it, or subscribe with block() without an argument", contract);
 		}
-	}
-
-	private static <R> Flux<R> callNow(Flux<R> calls, CallerScope scope) {
-		return isHidden(scope) ? calls : scope.around(calls);
-	}
-
-	private static <R> Flux<R> withCaller(Flux<R> calls, CallerScope scope) {
-		return isHidden(scope) ? calls : calls.contextWrite(scope::putInto);
-	}
-
-	// With automatic propagation, calls get only what the subscriber has captured
-	private static boolean isHidden(CallerScope scope) {
-		return Hooks.isAutomaticContextPropagationEnabled() && scope.caller().origin() == ResolvedCaller.Origin.THREAD;
-	}
-
-	private static <R> Flux<R> withMdc(Flux<R> results, RpcContext handled) {
-		return results.hide()
-			.transform(Operators.<R, R>lift((source, actual) -> new LoggedSubscriber<>(actual, handled)));
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.Deadlines;
@@ -33,37 +34,34 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		@Nullable Duration firstItem, boolean onlyToStart, @Nullable AtomicLong progress) {
 
 	/**
-	 * Return the deadline that the caller chose, or else the configured one. It is never
-	 * later than that of the call being handled.
+	 * Return the deadline that the application has chosen, or else the configured one.
+	 * That of the call being handled shortens it. A stream without a time limit inherits
+	 * none, because it may outlive that call.
 	 * @param chosen the context that the caller chose, or null
-	 * @param handled the context of the call being handled, or null
 	 */
 	static CallDeadline of(Interaction interaction, CallSettings settings, @Nullable RpcContext chosen,
-			@Nullable RpcContext handled) {
-		Duration explicit = (chosen != null) ? chosen.remaining() : null;
+			CallerSnapshot caller) {
+		Duration explicit = (chosen != null && !InternalRpcContext.inheritsDeadline(chosen)) ? chosen.remaining()
+				: null;
 		boolean single = interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET;
 		boolean whole = single || explicit != null || settings.wholeStream();
 		Duration timeout = (explicit != null) ? explicit : settings.timeout();
-		Duration inherited = (handled != null) ? handled.remaining() : null;
 		Duration own = (whole && !timeout.equals(ContractMethod.NO_TIMEOUT)) ? timeout : null;
 		boolean byDefault = explicit == null && settings.hasDefaultTimeout();
-		Duration limit = earlier(own, inherited);
+		RpcContext handled = caller.call();
+		boolean inherits = single || own != null || (handled != null && !InternalRpcContext.inheritsDeadline(handled));
+		Duration limit = earlier(own, inherits ? inherited(caller) : null);
 		return in(limit, explicit == null && limit == own, whole ? null : timeout,
 				interaction == Interaction.FIRE_AND_FORGET && byDefault,
 				interaction == Interaction.REQUEST_CHANNEL && byDefault);
 	}
 
-	/**
-	 * Return whether a context has the deadline of an incoming call, and so extends a
-	 * timeout that the application has set.
-	 */
-	static boolean outlastsTimeout(RpcContext chosen, CallSettings settings) {
-		if (settings.hasDefaultTimeout() || settings.timeout().equals(ContractMethod.NO_TIMEOUT)
-				|| !InternalRpcContext.inheritsDeadline(chosen)) {
-			return false;
-		}
-		Duration remaining = chosen.remaining();
-		return remaining != null && remaining.compareTo(settings.timeout()) > 0;
+	/** Return the time left for the call that a caller handles, or null for any time. */
+	static @Nullable Duration inherited(CallerSnapshot caller) {
+		RpcContext call = caller.call();
+		RpcContext incoming = caller.incoming();
+		return earlier((call != null) ? call.remaining() : null,
+				(incoming != null && incoming != call) ? incoming.remaining() : null);
 	}
 
 	/** Return the deadline of a request that is passed on. */

@@ -6,34 +6,33 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.CallFailure;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.RpcPeer;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.LoggedSubscriber;
 import io.rpcnet.internal.client.settings.RetryPolicy;
+import io.rpcnet.internal.context.CallSpan;
+import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CallToken;
-import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -69,7 +68,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	private ClientCall(ClientMethod method, ClientMethod.Policy policy, @Nullable Object[] arguments, String requestId,
 			Map<String, String> tags, Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
-			@Nullable ClientCall original, ResolvedCaller caller, @Nullable CallToken tokens) {
+			@Nullable ClientCall original, CallerSnapshot caller, @Nullable CallToken tokens) {
 		super(method, requestId, original, caller);
 		this.arguments = arguments;
 		this.tags = tags;
@@ -83,33 +82,27 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/**
 	 * Create a call. Nothing is sent yet.
-	 * @param scope has the caller if that is resolved already
 	 * @param reactor the context of the subscriber
+	 * @param consumed counts the arguments that a fallback cannot read again, or null
 	 */
-	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			@Nullable CallerScope scope, ContextView reactor) {
+	static ClientCall of(ClientMethod method, @Nullable Object[] arguments, CallerSnapshot caller, ContextView reactor,
+			@Nullable AtomicInteger consumed) {
 		RpcContext given = method.contextArgument(arguments);
-		ResolvedCaller caller = (scope != null) ? scope.caller()
-				: method.callers().resolve(given, reactor, method.sendsCaller());
 		TokenSource tokens = method.tokens();
 		CallToken token = (tokens != null) ? tokens.of(caller, reactor) : null;
-		tracking.check(method, caller, token, reactor);
 		if (given != null) {
 			method.warnings().checkThreadDeadline(method.contractMethod().route(), given);
 		}
-		RpcContext handled = caller.handled();
-		RpcContext chosen = method.callers().withValues(caller, (given != null) ? given : caller.options());
+		RpcContext chosen = method.callers()
+			.withValues(caller, (given != null) ? given : CallerResolver.options(caller, reactor));
 		ClientMethod.Policy policy = method.policy().get();
-		if (chosen != null && CallDeadline.outlastsTimeout(chosen, policy.settings())) {
-			method.warnings().warnOfReplacedTimeout(method.contractMethod().route(), policy.settings().timeoutKey());
-		}
 		Map<String, String> tags = (chosen != null && !chosen.tags().isEmpty()) ? chosen.tags()
 				: policy.settings().tags();
-		ClientCall call = new ClientCall(method, policy, arguments, requestId(chosen, handled), tags,
+		ClientCall call = new ClientCall(method, policy, arguments, requestId(chosen, caller.call()), tags,
 				(chosen != null) ? chosen.metadata() : Map.of(), (chosen != null) ? chosen.affinity() : null,
-				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, handled), null,
-				caller, token);
-		call.encoded = EncodedArguments.of(method, arguments, tracking.consumed());
+				CallDeadline.of(method.contractMethod().interaction(), policy.settings(), chosen, caller), null, caller,
+				token);
+		call.encoded = EncodedArguments.of(method, arguments, consumed);
 		return call;
 	}
 
@@ -117,7 +110,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	public static ClientCall of(ClientMethod method, @Nullable Object[] arguments, ForwardedRequest request) {
 		CallMetadata received = request.metadata();
 		ClientCall call = new ClientCall(method, method.policy().get(), arguments, received.requestId(),
-				received.tags(), request.entries(), null, CallDeadline.of(received), null, ResolvedCaller.ANONYMOUS,
+				received.tags(), request.entries(), null, CallDeadline.of(received), null, CallerSnapshot.ANONYMOUS,
 				CallToken.of(request.token()));
 		call.forwarded = request;
 		return call;
@@ -132,7 +125,8 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	/** Return a copy of this call with the context that an interceptor has set. */
 	ClientCall with(RpcContext chosen) {
-		RpcContext context = InternalRpcContext.isCaptured(chosen) ? addOptions(chosen) : chosen;
+		RpcContext context = (InternalRpcContext.namesCaller(chosen) && chosen.peer() == null) ? addOptions(chosen)
+				: chosen;
 		return new ClientCall(clientMethod(), this.policy, this.arguments,
 				(context.requestId() != null) ? context.requestId() : requestId(), context.tags(), context.metadata(),
 				context.affinity(), this.deadline.with(context), this, this.caller, this.tokens);
@@ -175,7 +169,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 
 	@Override
 	public @Nullable CallLabels handler() {
-		RpcContext handled = this.caller.handled();
+		RpcContext handled = this.caller.call();
 		return (handled != null) ? InternalRpcContext.labels(handled) : null;
 	}
 
@@ -187,17 +181,16 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	// The trace and its baggage follow the caller, as its token does
 	@Override
 	ContextView traced(CallTracer tracer, ContextView reactor) {
-		RpcContext context = this.caller.context();
-		RpcContext handled = this.caller.handled();
-		if (context == null || (handled != null && InternalRpcContext.isEntered(handled))) {
+		RpcContext handled = this.caller.call();
+		if ((handled != null) ? InternalRpcContext.isEntered(handled) : this.caller.entries().isEmpty()) {
 			return reactor;
 		}
 		// A task of the caller may have started its own trace
-		if (!this.caller.isPassedOn(reactor) && !ThreadLocals.observation(reactor).isEmpty()) {
+		if (!this.caller.isPassedOn() && !ThreadLocals.observation(reactor).isEmpty()) {
 			return reactor;
 		}
 		IncomingCall incoming = incoming();
-		ContextView own = (incoming != null) ? incoming.trace() : InternalRpcContext.values(context);
+		ContextView own = (incoming != null) ? incoming.trace() : this.caller.entries();
 		CallSpan found = reactor.getOrDefault(CallSpan.class, null);
 		return (found != null && found == own.<CallSpan>getOrDefault(CallSpan.class, null)) ? reactor
 				: tracer.parentOf(own, reactor);
@@ -345,15 +338,6 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	@Nullable Throwable takeStreamFailure() {
 		SentStream sent = this.stream;
 		return (sent != null) ? sent.takeFailure() : null;
-	}
-
-	/**
-	 * Return the subscriber that receives the results. If a handler makes the call, the
-	 * subscriber also sets the handler's MDC keys.
-	 */
-	CoreSubscriber<? super Object> receiver(CoreSubscriber<? super Object> actual) {
-		RpcContext handled = this.caller.handled();
-		return (handled != null) ? new LoggedSubscriber<>(actual, handled) : actual;
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.client;
 
 import java.lang.reflect.Proxy;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -10,17 +11,17 @@ import org.reactivestreams.Publisher;
 import org.springframework.core.ReactiveAdapter;
 import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
+import reactor.util.context.Context;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.cbor.Defaults;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.ContextualFuture;
+import io.rpcnet.internal.client.result.ContextualFuture;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 
@@ -40,76 +41,48 @@ public final class ClientInvoker {
 	 * @throws Throwable the failure of a blocking call, which may be a declared checked
 	 * exception
 	 */
-	@SuppressWarnings("try")
 	public static @Nullable Object invoke(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable ClientFallback fallback) throws Throwable {
-		try (RpcContext.Scope hidden = checkCallback(method, arguments) ? CallerScope.hide() : null) {
-			ResultStyle style = method.contractMethod().result().style();
-			if ((style == ResultStyle.PLAIN || style == ResultStyle.FUTURE)
-					&& mayUseThread(method, method.contextArgument(arguments))) {
-				method.warnings().checkShared(method.contractMethod().route());
-			}
-			return call(method, arguments, CallerTracking.of(method, arguments),
-					method.selector().hasChoice() ? fallback : null);
-		}
+		ClientFallback applied = method.selector().hasChoice() ? fallback : null;
+		boolean scoped = applied != null || (method.sendsCaller() && !method.interceptors().isEmpty());
+		CallerLookup lookup = (scoped || method.callers().isTracking()) ? method.lookUp(arguments, scoped) : null;
+		return call(method, arguments, lookup, applied);
 	}
 
-	/**
-	 * Return whether a call is made in {@link CallerScope#isInSharedCallback a shared
-	 * callback}, and warn if it takes its caller from the thread.
-	 */
-	public static boolean checkCallback(ClientMethod method, @Nullable Object[] arguments) {
-		boolean shared = CallerScope.isInSharedCallback();
-		if (shared && method.sendsCaller() && mayUseThread(method, method.contextArgument(arguments))) {
-			method.warnings().warnOfDependent(method.contractMethod().route());
-		}
-		return shared;
-	}
-
-	private static boolean mayUseThread(ClientMethod method, @Nullable RpcContext given) {
-		return !method.callers().isExplicit() && !method.callers().isNamedBy(given);
-	}
-
-	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			@Nullable ClientFallback fallback) throws Throwable {
+	private static @Nullable Object call(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable CallerLookup lookup, @Nullable ClientFallback fallback) throws Throwable {
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		if (adapter == null) {
 			return (method.contractMethod().result().style() == ResultStyle.SUSPENDING)
-					? suspend(method, arguments, tracking, fallback) : await(method, arguments, tracking, fallback);
+					? suspend(method, arguments, lookup, fallback) : await(method, arguments, lookup, fallback);
 		}
 		if (method.contractMethod().result().many()) {
-			Flux<Object> items = (fallback != null) ? FallbackCall.many(fallback, method, arguments, tracking)
-					: ClientMethodFlux.of(method, arguments, tracking);
+			Flux<Object> items = (fallback != null) ? FallbackCall.many(fallback, method, arguments, lookup)
+					: ClientMethodFlux.of(method, arguments, lookup, null);
 			return adapt(hasDeclaredErrors(method) ? items.onErrorMap(method.codec().errors()::decode) : items,
 					adapter);
 		}
-		Mono<Object> result = single(method, arguments, tracking, fallback);
-		return (method.contractMethod().result().style() == ResultStyle.FUTURE)
-				? ContextualFuture.of(withCallersContext(result), method.tracer()) : adapt(result, adapter);
+		Mono<Object> result = single(method, arguments, lookup, fallback);
+		if (method.contractMethod().result().style() != ResultStyle.FUTURE) {
+			return adapt(result, adapter);
+		}
+		// Unlike block(), a future does not capture the thread-locals itself
+		return ContextualFuture.of((ReactorPropagation.isAutomatic() ? result.contextCapture() : result).toFuture(),
+				method.callers(), (lookup != null) ? lookup.resolve(Context.empty(), null) : null, method.tracer());
 	}
 
 	/**
-	 * Convert a publisher to the method's return type. With automatic context
-	 * propagation, the adapters of Mono and Flux make Reactor restore the subscriber's
-	 * values, but only if the publisher has no operator yet. Any other publisher restores
-	 * them itself.
+	 * Convert a publisher to the method's return type. Automatic propagation would hide
+	 * the thread's caller from a publisher that is not Reactor's own, so this adds an
+	 * operator. {@link MethodSubscription} then sets the subscriber's values if it has
+	 * any.
 	 */
 	private static Object adapt(Publisher<Object> result, ReactiveAdapter adapter) {
-		if (Hooks.isAutomaticContextPropagationEnabled()) {
-			if (result instanceof ClientMethodMono bare && adapter.getReactiveType() == Mono.class) {
-				return bare.restoredByReactor();
-			}
-			if (result instanceof ClientMethodFlux bare && adapter.getReactiveType() == Flux.class) {
-				return bare.restoredByReactor();
-			}
+		if (!ReactorPropagation.isAutomatic()) {
+			return adapter.fromPublisher(result);
 		}
-		return adapter.fromPublisher(result);
-	}
-
-	// Automatic context propagation replaces the thread-locals by the subscriber's
-	// context. Unlike block(), a future does not capture them itself
-	private static Mono<Object> withCallersContext(Mono<Object> result) {
-		return Hooks.isAutomaticContextPropagationEnabled() ? result.contextCapture() : result;
+		return adapter
+			.fromPublisher((result instanceof Mono<Object> single) ? single.hide() : ((Flux<Object>) result).hide());
 	}
 
 	// The response of a node to a broadcast holds an RpcException
@@ -117,35 +90,34 @@ public final class ClientInvoker {
 		return !method.codec().errors().all().isEmpty() && method.selector().hasChoice();
 	}
 
-	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			@Nullable ClientFallback fallback) {
+	private static @Nullable Object suspend(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable CallerLookup lookup, @Nullable ClientFallback fallback) {
 		Object continuation = arguments[arguments.length - 1];
-		Mono<Object> result = single(method, arguments, tracking, fallback);
-		if (method.sendsCaller() && !method.namesCaller(arguments)) {
-			method.warnings().checkCoroutine(method.contractMethod().route(), Coroutines.reactorContext(continuation));
-		}
+		Mono<Object> result = single(method, arguments,
+				(lookup != null) ? lookup.forInvocation(Coroutines.reactorContext(continuation)) : null, fallback);
 		return (method.contractMethod().resultType() != null) ? Coroutines.await(result, continuation)
 				: Coroutines.awaitCompletion(result, continuation);
 	}
 
-	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
+	private static Mono<Object> single(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
 			@Nullable ClientFallback fallback) {
 		Mono<Object> result = (fallback != null)
-				? FallbackCall.single(fallback, method, arguments, tracking, (call) -> remote(method, arguments, call))
-				: remote(method, arguments, tracking);
+				? FallbackCall.single(fallback, method, arguments, (call) -> remote(method, arguments, lookup, call))
+				: remote(method, arguments, lookup, null);
 		return hasDeclaredErrors(method) ? result.onErrorMap(method.codec().errors()::decode) : result;
 	}
 
-	private static Mono<Object> remote(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
+	private static Mono<Object> remote(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
+			@Nullable FallbackCall fallback) {
 		Mono<Object> result = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
-				? ClientMethodFlux.of(method, arguments, tracking).next()
-				: ClientMethodMono.of(method, arguments, tracking);
+				? ClientMethodFlux.of(method, arguments, lookup, fallback).next()
+				: ClientMethodMono.of(method, arguments, lookup, fallback);
 		return method.contractMethod().result().optional()
 				? result.<Object>map(Optional::of).switchIfEmpty(Mono.fromSupplier(Optional::empty)) : result;
 	}
 
-	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			@Nullable ClientFallback fallback) throws Throwable {
+	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments,
+			@Nullable CallerLookup lookup, @Nullable ClientFallback fallback) throws Throwable {
 		if (Schedulers.isInNonBlockingThread()) {
 			throw new IllegalStateException(
 					("'%s' returns a plain value, so calling it blocks, but the thread %s must not block. "
@@ -153,9 +125,10 @@ public final class ClientInvoker {
 							+ "If the caller has @RpcNonBlocking, you can also remove that annotation.")
 						.formatted(method.contractMethod().route(), Thread.currentThread().getName()));
 		}
-		FallbackCall call = (fallback != null) ? FallbackCall.blocking(fallback, method, arguments, tracking) : null;
+		FallbackCall call = (fallback != null)
+				? FallbackCall.blocking(fallback, method, arguments, Objects.requireNonNull(lookup)) : null;
 		try {
-			Object value = block(method, remote(method, arguments, (call != null) ? call : tracking));
+			Object value = block(method, remote(method, arguments, lookup, call));
 			return (value != null) ? value : Defaults.of(method.contractMethod().javaMethod().getReturnType());
 		}
 		catch (RuntimeException ex) {

@@ -4,23 +4,29 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.core.ReactiveAdapter;
+import reactor.core.CoreSubscriber;
+import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerSnapshot;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.ContextWarnings;
+import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.MethodCodec;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerResolver;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.CachedToken;
-import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.TokenRelay;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.security.VoucherSource;
@@ -49,8 +55,9 @@ import io.rpcnet.internal.wire.RouteMetadata;
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, NodeSelector selector,
 		Supplier<Policy> policy, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
-		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerSource callers, @Nullable CachedToken ownToken,
-		@Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency, ContextWarnings warnings) {
+		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerResolver callers,
+		@Nullable CachedToken ownToken, @Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency,
+		CallerWarnings warnings) {
 
 	/**
 	 * Create the method of a director, which has neither interceptors nor its own tokens.
@@ -59,8 +66,8 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 			Supplier<Policy> policy, MethodMonitor monitor, @Nullable CallTracer tracer,
 			@Nullable VoucherSource vouchers, RetryBudget budget) {
 		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
-				CallerSource.THREAD, null, vouchers, budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new ContextWarnings());
+				CallerResolver.NONE, null, vouchers, budget,
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings());
 	}
 
 	/**
@@ -75,7 +82,7 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 
 	/** Return whether calls send the token or the call-local values of their caller. */
 	public boolean sendsCaller() {
-		return this.tokens instanceof TokenRelay || this.callers.sendsValues();
+		return this.callers.relays() || this.callers.sendsValues();
 	}
 
 	/** Return the context argument of a call, or null. */
@@ -84,19 +91,38 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 		return (position >= 0) ? (RpcContext) arguments[position] : null;
 	}
 
-	/** Return whether the context argument of a call determines its caller. */
-	public boolean namesCaller(@Nullable Object[] arguments) {
-		return this.callers.isNamedBy(contextArgument(arguments));
-	}
-
 	/** Return whether each subscriber of the result determines the caller of its call. */
 	boolean followsSubscriber(@Nullable Object[] arguments) {
-		return this.contractMethod.result().style() == ResultStyle.REACTIVE && !namesCaller(arguments);
+		return this.contractMethod.result().style() == ResultStyle.REACTIVE
+				&& !InternalRpcContext.namesCaller(contextArgument(arguments));
 	}
 
-	/** Resolve the caller of a subscription, together with its thread-locals. */
-	public CallerScope scope(@Nullable Object[] arguments, ContextView reactor) {
-		return CallerScope.of(this.callers, contextArgument(arguments), reactor, this.tracer);
+	/**
+	 * Begin to resolve the caller of an invocation, on the invoking thread.
+	 * @param scoped whether code of the application runs in the scope of that caller
+	 */
+	public CallerLookup lookUp(@Nullable Object[] arguments, boolean scoped) {
+		CallerLookup lookup = new CallerLookup(this.callers, contextArgument(arguments), scoped);
+		ResultStyle style = this.contractMethod.result().style();
+		if (!style.isReactive()) {
+			return lookup.forInvocation(Context.empty());
+		}
+		ReactiveAdapter adapter = this.contractMethod.result().adapter();
+		return ((adapter == null || Publishers.isFlow(adapter)) ? lookup.forCoroutine() : lookup).forPublisher();
+	}
+
+	/** Resolve the caller of a subscription. */
+	public CallerSnapshot resolve(CallerLookup lookup, CoreSubscriber<?> subscriber) {
+		CallerSnapshot caller = lookup.resolve(subscriber.currentContext(), subscriber);
+		if (sendsCaller()) {
+			this.warnings.checkOperatorThread(this.contractMethod.route(), caller, subscriber.currentContext());
+		}
+		return caller;
+	}
+
+	/** Return the scope of a caller that this thread has resolved. */
+	public CallerScope scope(CallerSnapshot caller, ContextView reactor) {
+		return new CallerScope(caller, reactor, (this.tracer != null) ? this.tracer.unobserved() : null);
 	}
 
 	public ClientMethod with(Supplier<Policy> policy) {

@@ -5,7 +5,8 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerScope;
 
 /**
  * The return value of a client method with many results. Each subscription makes a call.
@@ -16,33 +17,26 @@ final class ClientMethodFlux extends Flux<Object> {
 
 	private final @Nullable Object[] arguments;
 
-	private final CallerTracking tracking;
+	private final @Nullable CallerLookup lookup;
 
-	private final boolean restored;
+	private final @Nullable FallbackCall fallback;
 
-	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			boolean restored) {
+	private ClientMethodFlux(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
+			@Nullable FallbackCall fallback) {
 		this.method = method;
 		this.arguments = arguments;
-		this.tracking = tracking;
-		this.restored = restored;
+		this.lookup = lookup;
+		this.fallback = fallback;
 	}
 
-	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
-		return onAssembly(new ClientMethodFlux(method, arguments, tracking, false));
-	}
-
-	/**
-	 * Return a copy behind the operator with which automatic context propagation restores
-	 * the subscriber's values. The copy need not check them again.
-	 */
-	Flux<Object> restoredByReactor() {
-		return Flux.from(new ClientMethodFlux(this.method, this.arguments, this.tracking, true));
+	static Flux<Object> of(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
+			@Nullable FallbackCall fallback) {
+		return onAssembly(new ClientMethodFlux(method, arguments, lookup, fallback));
 	}
 
 	@Override
 	public void subscribe(CoreSubscriber<? super Object> actual) {
-		MethodSubscription.start(this.method, this.arguments, this.tracking, this.restored, actual,
+		MethodSubscription.start(this.method, this.arguments, this.lookup, this.fallback, actual,
 				ClientMethodFlux::results);
 	}
 

@@ -5,8 +5,9 @@ import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.FutureThreads;
+import io.rpcnet.internal.client.result.FutureThreads;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.contract.ResultStyle;
 
 /**
@@ -18,33 +19,26 @@ final class ClientMethodMono extends Mono<Object> {
 
 	private final @Nullable Object[] arguments;
 
-	private final CallerTracking tracking;
+	private final @Nullable CallerLookup lookup;
 
-	private final boolean restored;
+	private final @Nullable FallbackCall fallback;
 
-	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking,
-			boolean restored) {
+	private ClientMethodMono(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
+			@Nullable FallbackCall fallback) {
 		this.method = method;
 		this.arguments = arguments;
-		this.tracking = tracking;
-		this.restored = restored;
+		this.lookup = lookup;
+		this.fallback = fallback;
 	}
 
-	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking) {
-		return onAssembly(new ClientMethodMono(method, arguments, tracking, false));
-	}
-
-	/**
-	 * Return a copy behind the operator with which automatic context propagation restores
-	 * the subscriber's values. The copy need not check them again.
-	 */
-	Mono<Object> restoredByReactor() {
-		return Mono.from(new ClientMethodMono(this.method, this.arguments, this.tracking, true));
+	static Mono<Object> of(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
+			@Nullable FallbackCall fallback) {
+		return onAssembly(new ClientMethodMono(method, arguments, lookup, fallback));
 	}
 
 	@Override
 	public void subscribe(CoreSubscriber<? super Object> actual) {
-		MethodSubscription.start(this.method, this.arguments, this.tracking, this.restored, actual,
+		MethodSubscription.start(this.method, this.arguments, this.lookup, this.fallback, actual,
 				ClientMethodMono::result);
 	}
 

@@ -11,32 +11,33 @@ import org.springframework.core.ReactiveAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
+import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.SpreadHandles;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.FutureThreads;
+import io.rpcnet.internal.client.result.FutureThreads;
+import io.rpcnet.internal.client.result.ScopedPublishers;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerScope;
+import io.rpcnet.internal.context.ReactorPropagation;
+import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
-import io.rpcnet.internal.credentials.CallToken;
-import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * The fallback of one call.
  */
-final class FallbackCall implements CallerTracking {
+final class FallbackCall {
 
 	private final ClientFallback fallback;
 
 	private final ClientMethod method;
 
 	private final @Nullable Object[] arguments;
-
-	/** The tracking of the publisher. */
-	private final CallerTracking tracking;
 
 	/**
 	 * The number of streams and files that cannot be read again, which all subscriptions
@@ -48,40 +49,42 @@ final class FallbackCall implements CallerTracking {
 	private volatile @Nullable CallerScope scope;
 
 	private FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
-			CallerTracking tracking, AtomicInteger consumed) {
+			AtomicInteger consumed) {
 		this.fallback = fallback;
 		this.method = method;
 		this.arguments = arguments;
-		this.tracking = tracking;
+
 		this.consumed = consumed;
 	}
 
 	/** Create the fallback of a blocking call on this thread. */
 	static FallbackCall blocking(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
-			CallerTracking tracking) {
-		FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, countConsumed(method, arguments));
-		call.scope = CallerScope.ofThread(method.callers(), method.contextArgument(arguments), method.tracer());
+			CallerLookup lookup) {
+		FallbackCall call = new FallbackCall(fallback, method, arguments, countConsumed(method, arguments));
+		// The context that block() subscribes with
+		call.scope(lookup.resolve(Context.empty(), null),
+				ReactorPropagation.isAutomatic() ? ThreadLocals.captureRegistered() : Context.empty());
 		return call;
 	}
 
 	/** Make a call with one result for each subscription. */
 	static Mono<Object> single(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
-			CallerTracking tracking, Function<FallbackCall, Mono<Object>> remote) {
+			Function<FallbackCall, Mono<Object>> remote) {
 		AtomicInteger consumed = countConsumed(method, arguments);
 		return Mono.defer(() -> {
-			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, consumed);
+			FallbackCall call = new FallbackCall(fallback, method, arguments, consumed);
 			return remote.apply(call).onErrorResume(call::appliesTo, (failure) -> call.respond(failure).next());
 		});
 	}
 
 	/** Make a call with many results for each subscription. */
 	static Flux<Object> many(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
-			CallerTracking tracking) {
+			@Nullable CallerLookup lookup) {
 		AtomicInteger consumed = countConsumed(method, arguments);
 		return Flux.defer(() -> {
-			FallbackCall call = new FallbackCall(fallback, method, arguments, tracking, consumed);
+			FallbackCall call = new FallbackCall(fallback, method, arguments, consumed);
 			AtomicBoolean emitted = new AtomicBoolean();
-			return ClientMethodFlux.of(method, arguments, call)
+			return ClientMethodFlux.of(method, arguments, lookup, call)
 				.doOnNext((item) -> emitted.setRelease(true))
 				.onErrorResume((failure) -> !emitted.get() && call.appliesTo(failure), call::respond);
 		});
@@ -99,24 +102,18 @@ final class FallbackCall implements CallerTracking {
 		return consumed;
 	}
 
-	@Override
-	public CallerScope scope(ClientMethod method, @Nullable Object[] arguments, ContextView reactor) {
-		CallerScope resolved = this.scope;
-		if (resolved == null) {
-			resolved = method.scope(arguments, reactor);
-			this.scope = resolved;
+	/** Return the scope of the fallback and the interceptors. */
+	CallerScope scope(CallerSnapshot caller, ContextView reactor) {
+		CallerScope known = this.scope;
+		if (known == null) {
+			known = this.method.scope(caller, reactor);
+			this.scope = known;
 		}
-		return resolved;
+		return known;
 	}
 
-	@Override
-	public AtomicInteger consumed() {
+	AtomicInteger consumed() {
 		return this.consumed;
-	}
-
-	@Override
-	public void check(ClientMethod method, ResolvedCaller caller, @Nullable CallToken token, ContextView reactor) {
-		this.tracking.check(method, caller, token, reactor);
 	}
 
 	boolean appliesTo(Throwable failure) {
@@ -131,8 +128,7 @@ final class FallbackCall implements CallerTracking {
 	private Flux<Object> respond(Throwable failure) {
 		Scheduler delivery = (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? FutureThreads.scheduler() : RpcScheduler.CALLS.get();
-		CallerScope caller = Objects.requireNonNull(this.scope);
-		return caller.defer(() -> results(failure).contextWrite(caller::putInto), delivery);
+		return ScopedPublishers.defer(Objects.requireNonNull(this.scope), () -> results(failure), delivery);
 	}
 
 	private @Nullable Object invoke(Throwable failure) throws Throwable {

@@ -11,7 +11,8 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.Deadlines;
-import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.client.result.ScopedPublishers;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -71,12 +72,13 @@ final class InterceptedCall {
 
 	private Flux<Object> proceed() {
 		Flux<Object> results = Flux.defer(() -> pass(this.call, 0));
-		return (this.scope != null) ? this.scope.around(results) : results;
+		return (this.scope != null) ? ScopedPublishers.around(this.scope, results) : results;
 	}
 
 	// An interceptor may proceed on another thread, as a retry does
 	private Flux<Object> inScope(Thread previous, Supplier<Flux<Object>> step) {
-		return (this.scope != null) ? this.scope.resume(Flux.defer(step), previous) : Flux.defer(step);
+		return (this.scope != null) ? ScopedPublishers.resume(this.scope, Flux.defer(step), previous)
+				: Flux.defer(step);
 	}
 
 	private Flux<Object> pass(ClientCall passed, int index) {

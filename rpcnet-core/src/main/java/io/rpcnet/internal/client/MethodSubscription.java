@@ -6,9 +6,16 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Operators;
+import reactor.util.context.Context;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.client.result.ResultSubscriber;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerResolver;
+import io.rpcnet.internal.context.CallerScope;
+import io.rpcnet.internal.context.ReactorPropagation;
+import io.rpcnet.internal.context.ThreadLocals;
 
 /**
  * Starts the call of one subscriber to a {@link ClientMethodMono} or
@@ -21,22 +28,28 @@ final class MethodSubscription {
 
 	/**
 	 * Resolve the caller, create the call and subscribe to its results.
-	 * @param restored whether Reactor has given this thread the subscriber's values
+	 * @param lookup finds the caller, or null if neither its token nor its values count
+	 * @param fallback the fallback of this subscription, or null
 	 * @param results returns the results of the call
 	 */
 	@SuppressWarnings("try")
-	static void start(ClientMethod method, @Nullable Object[] arguments, CallerTracking tracking, boolean restored,
-			CoreSubscriber<? super Object> actual,
+	static void start(ClientMethod method, @Nullable Object[] arguments, @Nullable CallerLookup lookup,
+			@Nullable FallbackCall fallback, CoreSubscriber<? super Object> actual,
 			BiFunction<ClientCall, @Nullable CallerScope, CorePublisher<Object>> results) {
 		RpcContext.Scope propagated = null;
 		ClientCall call;
 		CorePublisher<Object> publisher;
 		try {
-			if (!restored && method.followsSubscriber(arguments)) {
-				propagated = CallerScope.propagate(actual.currentContext());
+			Context reactor = actual.currentContext();
+			if (method.followsSubscriber(arguments) && ReactorPropagation.isMissing(reactor)) {
+				propagated = ThreadLocals.only(reactor);
 			}
-			CallerScope scope = tracking.scope(method, arguments, actual.currentContext());
-			call = ClientCall.of(method, arguments, tracking, scope, actual.currentContext());
+			CallerSnapshot caller = (lookup != null) ? method.resolve(lookup, actual)
+					: CallerResolver.locate(method.contextArgument(arguments), reactor);
+			method.callers().check(method.contractMethod().route(), caller);
+			CallerScope scope = (fallback != null) ? fallback.scope(caller, reactor)
+					: (method.sendsCaller() && !method.interceptors().isEmpty()) ? method.scope(caller, reactor) : null;
+			call = ClientCall.of(method, arguments, caller, reactor, (fallback != null) ? fallback.consumed() : null);
 			publisher = results.apply(call, scope);
 		}
 		catch (Throwable ex) {
@@ -46,7 +59,8 @@ final class MethodSubscription {
 			return;
 		}
 		try (RpcContext.Scope opened = propagated) {
-			publisher.subscribe(call.receiver(actual));
+			publisher.subscribe(ResultSubscriber.of(actual, call.caller,
+					lookup != null && method.contractMethod().result().style().isReactive()));
 			// The call may still be waiting for a node, a token or an interceptor
 			EncodedArguments encoded = call.encodedArguments();
 			if (encoded != null) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
@@ -14,12 +15,11 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.call.AbstractMonitoredCall;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.RetryReason;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.credentials.ResolvedCaller;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.EventLoops;
 
@@ -39,7 +39,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	private static final int ENDED = 2;
 
 	/** The caller on whose behalf this call is made. */
-	final ResolvedCaller caller;
+	final CallerSnapshot caller;
 
 	private final ClientMethod method;
 
@@ -64,7 +64,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	private @Nullable Runnable endWait;
 
 	MonitoredClientCall(ClientMethod method, String requestId, @Nullable MonitoredClientCall original,
-			ResolvedCaller caller) {
+			CallerSnapshot caller) {
 		this.method = method;
 		this.requestId = requestId;
 		this.original = original;
@@ -76,7 +76,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 
 	/** Return the incoming call whose handler makes this call, unless it has ended. */
 	final @Nullable IncomingCall incoming() {
-		RpcContext handled = this.caller.handled();
+		RpcContext handled = this.caller.call();
 		return (handled != null) ? InternalRpcContext.call(handled) : null;
 	}
 
@@ -185,7 +185,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 		monitor().repeated(reason);
 		CallSpan current = this.span;
 		if (current != null) {
-			current.repeated(reason);
+			current.repeated(reason.toString());
 		}
 	}
 

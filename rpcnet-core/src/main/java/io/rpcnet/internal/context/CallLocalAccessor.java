@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.CallerSnapshot;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 
@@ -20,12 +22,6 @@ import io.rpcnet.RpcContext;
  * values.
  */
 public final class CallLocalAccessor implements ThreadLocalAccessor<CallLocalValues> {
-
-	/**
-	 * The incoming call from which this thread got its values. It distinguishes removed
-	 * values from those that never arrived.
-	 */
-	private static final ThreadLocal<@Nullable RpcContext> source = new ThreadLocal<>();
 
 	/** The beans of all running applications, because accessors are global. */
 	private static volatile List<RpcCallLocal<?>> beans = List.of();
@@ -48,16 +44,14 @@ public final class CallLocalAccessor implements ThreadLocalAccessor<CallLocalVal
 	}
 
 	/** Return the values of this thread, or null if it neither has nor got any. */
-	public static @Nullable CallLocalValues ofThread() {
-		if (isUnused()) {
-			return null;
-		}
+	static @Nullable CallLocalValues ofThread() {
 		Map<RpcCallLocal<?>, Object> values = read();
-		RpcContext call = source.get();
-		if (call != null) {
-			return new CallLocalValues((values != null) ? values : Map.of(), call, true);
+		CallerSnapshot owner = InternalRpcContext.valuesOwner();
+		if (owner != null) {
+			return new CallLocalValues((values != null) ? values : Map.of(), owner, true);
 		}
-		return (values != null) ? new CallLocalValues(values, RpcContext.handled(), false) : null;
+		return (values != null) ? new CallLocalValues(values, InternalRpcContext.caller(RpcContext.handled()), false)
+				: null;
 	}
 
 	/** Return the values of this thread by bean, or null if it has none. */
@@ -90,23 +84,23 @@ public final class CallLocalAccessor implements ThreadLocalAccessor<CallLocalVal
 	public void setValue(CallLocalValues values) {
 		setValue();
 		values.byBean().forEach((bean, value) -> ((RpcCallLocal<Object>) bean).set(value));
-		source.set(values.call());
+		// Values from a thread without an owner are not those of the context that comes
+		// with them
+		InternalRpcContext.setValuesOwner((values.owner() != null) ? values.owner() : CallerSnapshot.ANONYMOUS);
 	}
 
 	@Override
 	public void restore(CallLocalValues previous) {
 		setValue(previous);
 		if (!previous.propagated()) {
-			source.set(null);
+			InternalRpcContext.setValuesOwner(null);
 		}
 	}
 
 	@Override
 	public void setValue() {
 		List<RpcCallLocal<?>> all = beans;
-		if (!all.isEmpty()) {
-			source.set(null);
-		}
+		InternalRpcContext.setValuesOwner(null);
 		for (int i = 0; i < all.size(); i++) {
 			all.get(i).set(null);
 		}

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 
@@ -14,22 +15,27 @@ import io.rpcnet.RpcContext;
  * The values of all {@link RpcCallLocal} beans, as context propagation carries them.
  *
  * @param byBean the values; empty if the application has removed them
- * @param call the incoming call whose code has these values, or null. They do not count
- * for any other call
- * @param propagated whether the thread got the values from that call, and has not only
- * made its context current
+ * @param owner the caller whose code has these values, or null. They do not count for any
+ * other caller
+ * @param propagated whether the thread got the values from that caller, and has not only
+ * its context
  */
-public record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable RpcContext call, boolean propagated) {
+record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable CallerSnapshot owner, boolean propagated) {
 
 	private static final CallLocalValues NONE = new CallLocalValues(Map.of(), null, false);
 
+	/** Return the values of a caller. */
+	static CallLocalValues of(CallerSnapshot caller) {
+		return new CallLocalValues(caller.values(), caller, true);
+	}
+
 	/** Return the values in a Reactor context, or null if it has none. */
-	public static @Nullable CallLocalValues in(ContextView context) {
+	static @Nullable CallLocalValues in(ContextView context) {
 		return context.getOrDefault(RpcCallLocal.class, null);
 	}
 
 	/** Return the values in a Reactor context by bean. */
-	public static Map<RpcCallLocal<?>, Object> byBean(ContextView context) {
+	static Map<RpcCallLocal<?>, Object> byBean(ContextView context) {
 		CallLocalValues values = in(context);
 		return (values != null) ? values.byBean : Map.of();
 	}
@@ -40,7 +46,7 @@ public record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable Rpc
 	 * @param values the values so far, by bean
 	 */
 	@SuppressWarnings("try")
-	public static Map<RpcCallLocal<?>, Object> overrideBy(ContextView context, Map<RpcCallLocal<?>, Object> values) {
+	static Map<RpcCallLocal<?>, Object> overrideBy(ContextView context, Map<RpcCallLocal<?>, Object> values) {
 		Context entries = CallLocalAccessor.isUnused() ? Context.empty() : ThreadLocals.ofApplication(context);
 		if (entries.isEmpty()) {
 			return values;
@@ -66,12 +72,13 @@ public record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable Rpc
 	// Capturing copies a value to both entries, but keeps the entry of a removed one
 	private boolean explains(RpcCallLocal<?> bean, Object entry) {
 		Object own = this.byBean.get(bean);
-		return (own != null) ? own.equals(entry) : this.call != null;
+		return (own != null) ? own.equals(entry) : this.owner != null && this.owner.call() != null;
 	}
 
-	/** Return whether each of these values equals the given one of its bean. */
-	public boolean areAmong(Map<RpcCallLocal<?>, Object> others) {
-		return this.byBean.entrySet().stream().allMatch((entry) -> entry.getValue().equals(others.get(entry.getKey())));
+	/** Return whether these are the values of a caller, as its code has changed them. */
+	boolean belongTo(CallerSnapshot caller) {
+		return this.owner == caller || (this.owner != null && caller.source() == CallerSnapshot.Source.HANDLER
+				&& this.owner.incoming() == caller.incoming());
 	}
 
 	/**
@@ -79,9 +86,9 @@ public record CallLocalValues(Map<RpcCallLocal<?>, Object> byBean, @Nullable Rpc
 	 * for one of the thread-locals, so this also replaces the entry of that accessor.
 	 */
 	@SuppressWarnings("try")
-	public Context replaceIn(Context context) {
+	Context replaceIn(Context context) {
 		if (CallLocalAccessor.isUnused()) {
-			return context;
+			return context.delete(RpcCallLocal.class);
 		}
 		Map<RpcCallLocal<?>, Object> before = byBean(context);
 		if (before.equals(this.byBean)) {

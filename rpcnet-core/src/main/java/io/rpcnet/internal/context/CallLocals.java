@@ -1,6 +1,5 @@
 package io.rpcnet.internal.context;
 
-import java.security.Principal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +17,8 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.util.ClassUtils;
 import reactor.util.context.Context;
 
+import io.rpcnet.CallIdentity;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
@@ -156,27 +157,30 @@ public final class CallLocals implements SmartInitializingSingleton, ClientResou
 	 */
 	public Context receive(RpcContext call) {
 		ReceivedClaims claims = call.metadata().isEmpty() ? null : new ReceivedClaims(call.metadata());
-		Context values = setValues((claims != null) ? InternalRpcContext.withMetadata(call, claims) : call);
-		InternalRpcContext.setValues(call, (claims != null) ? values.put(ReceivedClaims.class, claims) : values);
-		return values;
+		setValues((claims != null) ? InternalRpcContext.withMetadata(call, claims) : call);
+		Map<RpcCallLocal<?>, Object> received = CallLocalAccessor.read();
+		CallerSnapshot caller = new CallerSnapshot(CallerSnapshot.Source.HANDLER, call, CallIdentity.of(call),
+				(received != null) ? received : Map.of(),
+				(claims != null) ? Context.of(ReceivedClaims.class, claims) : Context.empty(), null, null);
+		InternalRpcContext.setCaller(call, caller);
+		return (received != null) ? CallLocalValues.of(caller).captureEntries() : Context.empty();
 	}
 
 	@SuppressWarnings("unchecked")
-	private Context setValues(RpcContext call) {
+	private void setValues(RpcContext call) {
 		for (RpcCallLocal<?> bean : find()) {
 			Object value = bean.receive(call);
 			if (value != null) {
 				set((RpcCallLocal<Object>) bean, value);
 			}
 		}
-		Map<RpcCallLocal<?>, Object> received = CallLocalAccessor.read();
-		return (received != null) ? new CallLocalValues(received, call, true).captureEntries() : Context.empty();
 	}
 
 	private void set(RpcCallLocal<Object> bean, Object value) {
-		Principal verified = SecurityContexts.currentUser();
+		CallIdentity verified = SecurityContexts.held(SecurityContexts.ofThread());
 		bean.set(value);
-		if (!Objects.equals(SecurityContexts.currentUser(), verified) && this.claimingUsers.add(bean.getClass())) {
+		if (!Objects.equals(SecurityContexts.held(SecurityContexts.ofThread()), verified)
+				&& this.claimingUsers.add(bean.getClass())) {
 			logger
 				.warn("The RpcCallLocal {} replaces the Authentication of a call. Only code that reads SecurityContextHolder, "
 						+ "such as @PreAuthorize, gets this user, whom RpcNet has not verified. Access rules, Principal parameters and "

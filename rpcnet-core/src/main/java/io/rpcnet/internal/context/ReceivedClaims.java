@@ -8,7 +8,9 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 
 /**
@@ -58,7 +60,8 @@ final class ReceivedClaims extends AbstractMap<String, String> {
 	 * Return a context without the claims that it has inherited from an incoming call.
 	 */
 	static RpcContext removeFrom(RpcContext context) {
-		ReceivedClaims claims = InternalRpcContext.values(context).getOrDefault(ReceivedClaims.class, null);
+		CallerSnapshot caller = (context.peer() != null) ? InternalRpcContext.caller(context) : null;
+		ReceivedClaims claims = (caller != null) ? caller.entries().getOrDefault(ReceivedClaims.class, null) : null;
 		if (claims == null) {
 			return context;
 		}

@@ -1,139 +1,83 @@
 package io.rpcnet.internal.context;
 
-import java.security.Principal;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.Authentication;
-import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContext;
-import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.util.ClassUtils;
-import reactor.core.Fuseable;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallIdentity;
 import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcContext;
 
 /**
- * Reads and replaces the user among the entries of a Reactor context. Spring Security has
- * one entry for its thread-local holder, and one for its reactive holder. Without Spring
+ * Reads and replaces the user of a thread or a Reactor context. Spring Security has one
+ * entry for its thread-local holder, and one for its reactive holder. Without Spring
  * Security, there is never a user.
  */
 public final class SecurityContexts {
 
 	private static final String THREAD_KEY = InternalRpcContext.SECURITY_KEY;
 
-	private static final boolean present = ClassUtils.isPresent(THREAD_KEY, SecurityContexts.class.getClassLoader());
+	private static final @Nullable CallerContexts holders = ClassUtils.isPresent(THREAD_KEY,
+			SecurityContexts.class.getClassLoader()) ? new SpringSecurityContexts(null) : null;
 
 	private SecurityContexts() {
 	}
 
 	/** Return whether Spring Security is on the classpath. */
 	public static boolean areSupported() {
-		return present;
+		return holders != null;
 	}
 
-	static @Nullable Principal currentUser() {
-		return present ? Library.user(SecurityContextHolder.getContext()) : null;
-	}
-
-	/** Return the entry for the user of this thread, if it has one. */
+	/** Return the entries for the user of this thread. */
 	public static ContextView ofThread() {
-		return present ? Library.ofThread() : Context.empty();
+		return areSupported() ? SecurityUser.ofThread() : Context.empty();
 	}
 
-	/** Return only the entries for the user. */
-	public static ContextView in(ContextView values) {
-		Context user = values.hasKey(THREAD_KEY) ? Context.of(THREAD_KEY, values.<Object>get(THREAD_KEY))
-				: Context.empty();
-		return hasReactive(values) ? user.put(SecurityContext.class, values.<Object>get((Object) SecurityContext.class))
-				: user;
+	/** Return the user whose token is relayed: the reactive holder has precedence. */
+	public static @Nullable CallIdentity in(ContextView values) {
+		return (areSupported() && !values.isEmpty()) ? SecurityUser.in(values, hasReactive(values)) : null;
+	}
+
+	/**
+	 * Return the user that code on a thread sees, or else that of the reactive holder.
+	 */
+	public static @Nullable CallIdentity held(ContextView values) {
+		CallIdentity held = values.hasKey(THREAD_KEY) ? SecurityUser.in(values, false) : null;
+		return (held != null) ? held : in(values);
 	}
 
 	/** Return whether there is an entry for the reactive holder. */
 	public static boolean hasReactive(ContextView values) {
-		return present && values.hasKey(SecurityContext.class);
-	}
-
-	/** Return the user of the thread-local holder, or null. */
-	public static @Nullable Principal user(ContextView values) {
-		return values.hasKey(THREAD_KEY) ? Library.user(values.<Object>get(THREAD_KEY)) : null;
+		return areSupported() && values.hasKey(SecurityContext.class);
 	}
 
 	/**
-	 * Return a snapshot of a user, in which the thread-local holder has the user of the
-	 * reactive one. It stays empty if that user is not available yet, as while a web
-	 * session is loaded.
+	 * Return whether a user may have come to this thread from the one that created it.
 	 */
-	public static ContextView forBothHolders(ContextView user) {
-		if (user.isEmpty()) {
-			return user;
-		}
-		return hasReactive(user) ? Library.copyReactive(Context.of(user).delete(THREAD_KEY)) : Library.snapshot(user);
+	static boolean mayBeInherited(@Nullable CallIdentity user) {
+		return user instanceof SecurityUser && SpringSecurityContexts.areInherited();
 	}
 
-	/** Replace both entries by those of a user, who may lack one or both. */
-	public static Context replace(Context values, ContextView user) {
-		return present ? values.delete(THREAD_KEY).delete(SecurityContext.class).putAll(user) : values;
+	/** Replace both entries by those of a user. */
+	static Context replace(Context values, @Nullable CallIdentity user) {
+		if (holders == null) {
+			return values;
+		}
+		Context others = values.delete(THREAD_KEY).delete(SecurityContext.class);
+		if (user instanceof SecurityUser found) {
+			return others.putAll(found.entries().readOnly());
+		}
+		return (user != null) ? holders.putInto(others, user) : others;
 	}
 
-	/** Return whether entries have a user, and it is not the expected one. */
-	public static boolean haveOtherUser(ContextView values, ContextView expected) {
-		Principal found = user(values);
-		if (found != null) {
-			Principal own = user(expected);
-			return own == null || !Objects.equals(own.getName(), found.getName());
-		}
-		return hasReactive(values) && values.<Object>get((Object) SecurityContext.class) != expected
-			.<Object>getOrDefault(SecurityContext.class, null);
-	}
-
-	/** Loaded only with Spring Security. */
-	private static final class Library {
-
-		static @Nullable Principal user(Object context) {
-			return ((SecurityContext) context).getAuthentication();
-		}
-
-		static ContextView copyReactive(Context user) {
-			Object loaded = loadNow(user);
-			return (loaded != null) ? user.put(THREAD_KEY, loaded) : user;
-		}
-
-		private static @Nullable Object loadNow(Context user) {
-			// The entry of an RPC handler is a Mono.just, which needs no subscription
-			if (user.<Object>get((Object) SecurityContext.class) instanceof Fuseable.ScalarCallable<?> known) {
-				try {
-					return known.call();
-				}
-				catch (Exception ex) {
-					// Like a user that fails to load
-					return null;
-				}
-			}
-			CompletableFuture<@Nullable SecurityContext> loading = ReactiveSecurityContextHolder.getContext()
-				.onErrorComplete()
-				.contextWrite(user)
-				.toFuture();
-			return loading.getNow(null);
-		}
-
-		static ContextView ofThread() {
-			SecurityContext context = SecurityContextHolder.getContext();
-			return (context.getAuthentication() != null) ? Context.of(THREAD_KEY, context) : Context.empty();
-		}
-
-		// A pooled thread may set its next user in the same context
-		static ContextView snapshot(ContextView user) {
-			SecurityContext context = user.get(THREAD_KEY);
-			Authentication authentication = context.getAuthentication();
-			return (authentication != null && context.getClass() == SecurityContextImpl.class)
-					? Context.of(THREAD_KEY, new SecurityContextImpl(authentication)) : user;
-		}
-
+	/**
+	 * Remove the user of this thread.
+	 * @return the scope, which restores the same context; null without Spring Security
+	 */
+	static RpcContext.@Nullable Scope hide() {
+		return (holders != null) ? holders.set(null, false) : null;
 	}
 
 }

@@ -11,7 +11,6 @@ import io.micrometer.context.ThreadLocalAccessor;
 import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.MDC;
-import reactor.core.publisher.Hooks;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -92,6 +91,11 @@ public final class ThreadLocals {
 		});
 	}
 
+	/** Return the entry for the user that automatic propagation has given this thread. */
+	static Context reactiveUser() {
+		return collect((accessor) -> isReactiveUser(accessor.key()) ? accessor.getValue() : null);
+	}
+
 	/** Return the entry of a Reactor context's observation, or else of this thread's. */
 	public static Context observation(ContextView reactor) {
 		return collect((accessor) -> InternalRpcContext.OBSERVATION_KEY.equals(accessor.key())
@@ -133,7 +137,7 @@ public final class ThreadLocals {
 	 */
 	public static boolean differFromIdleThread(ContextView values) {
 		// Automatic propagation sets the values of the thread that has scheduled a task
-		return hasThreadLocal(values) || !CallLocalAccessor.isUnused() || Hooks.isAutomaticContextPropagationEnabled()
+		return hasThreadLocal(values) || !CallLocalAccessor.isUnused() || ReactorPropagation.isAutomatic()
 				|| hasApplicationAccessor();
 	}
 

@@ -16,6 +16,7 @@ import reactor.core.publisher.Sinks;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
@@ -110,7 +111,7 @@ public final class CachedToken implements TokenSource, CallToken, AutoCloseable 
 	}
 
 	@Override
-	public CallToken of(ResolvedCaller caller, ContextView reactor) {
+	public CallToken of(CallerSnapshot caller, ContextView reactor) {
 		return this;
 	}
 

@@ -5,6 +5,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.CallIdentity;
+import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.lifecycle.Suspendable;
 
@@ -22,13 +24,14 @@ import io.rpcnet.internal.lifecycle.Suspendable;
  * @param callersOfContracts the exceptions of single contracts, by name
  */
 public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenSource relayed,
-		Map<String, TokenSource> ofContracts, TokenWithholding withholding, CallerSource callers,
-		Map<String, CallerSource> callersOfContracts) implements Suspendable, AutoCloseable {
+		Map<String, TokenSource> ofContracts, TokenWithholding withholding, CallerResolver callers,
+		Map<String, CallerResolver> callersOfContracts) implements Suspendable, AutoCloseable {
 
 	public static final ClientTokens NONE = new ClientTokens(null, null, Map.of(), TokenWithholding.NONE,
-			CallerSource.THREAD, Map.of());
+			CallerResolver.NONE, Map.of());
 
-	private static final TokenSource NOBODY = (caller, reactor) -> CallToken.NOBODY;
+	private static final TokenSource NOBODY = (caller, reactor) -> (caller.user() != CallIdentity.APPLICATION)
+			? CallToken.NOBODY : null;
 
 	public ClientTokens {
 		ofContracts = Map.copyOf(ofContracts);
@@ -37,17 +40,22 @@ public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenS
 
 	/** Return whether calls need the caller of a request on WebFlux. */
 	public boolean needRequestCaller() {
-		return this.callers.isExplicit() || this.callers.sendsValues() || this.relayed != null
-				|| this.ofContracts.values().stream().anyMatch(TokenRelay.class::isInstance)
-				|| this.callersOfContracts.values().stream().anyMatch(CallerSource::isExplicit);
+		return this.callers.isExplicit() || this.callers.sendsValues() || relaysAny()
+				|| this.callersOfContracts.values().stream().anyMatch(CallerResolver::isExplicit);
+	}
+
+	private boolean relaysAny() {
+		return this.relayed != null || this.ofContracts.values().stream().anyMatch(TokenRelay.class::isInstance);
 	}
 
 	/**
 	 * Return where the calls of a contract find the caller on whose behalf they are made.
+	 * @param fixed as below
 	 */
-	public CallerSource callers(String contract) {
-		CallerSource source = this.callersOfContracts.getOrDefault(contract, this.callers);
-		return Contract.isBuiltIn(contract) ? new CallerSource(source.explicitKey(), null) : source;
+	public CallerResolver callers(String contract, boolean fixed) {
+		CallerResolver source = this.callersOfContracts.getOrDefault(contract, this.callers);
+		return new CallerResolver(source.explicitKey(), ofRequests(contract, fixed) instanceof TokenRelay, relaysAny(),
+				Contract.isBuiltIn(contract) ? null : source.locals());
 	}
 
 	/**
@@ -102,9 +110,13 @@ public record ClientTokens(@Nullable CachedToken ofConnections, @Nullable TokenS
 	}
 
 	private Stream<CachedToken> cached() {
-		return Stream.concat(Stream.ofNullable(this.ofConnections), this.ofContracts.values().stream())
+		return Stream
+			.concat(Stream.<@Nullable TokenSource>of(this.ofConnections, this.relayed),
+					this.ofContracts.values().stream())
+			.map((source) -> (source instanceof TokenRelay relay) ? relay.own() : source)
 			.filter(CachedToken.class::isInstance)
-			.map(CachedToken.class::cast);
+			.map(CachedToken.class::cast)
+			.distinct();
 	}
 
 }

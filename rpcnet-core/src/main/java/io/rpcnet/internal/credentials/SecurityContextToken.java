@@ -6,12 +6,11 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.context.ReactiveSecurityContextHolder;
+import org.springframework.security.core.context.SecurityContext;
 import reactor.core.publisher.Mono;
-import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
-import io.rpcnet.internal.context.SecurityContexts;
+import io.rpcnet.internal.context.SecurityUser;
 import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.wire.BearerToken;
 
@@ -25,17 +24,16 @@ record SecurityContextToken(CompletableFuture<@Nullable BearerToken> token) impl
 
 	/**
 	 * Return the token of a user.
-	 * @param user Spring Security's entries of a Reactor context
 	 * @param lacking is told of a user without a token
 	 */
-	static CallToken of(ContextView user, ContextView reactor, Consumer<@Nullable Principal> lacking) {
-		if (!SecurityContexts.hasReactive(user)) {
-			return CallToken.of(read((Authentication) SecurityContexts.user(user), lacking));
+	static CallToken of(SecurityUser user, ContextView reactor, Consumer<@Nullable Principal> lacking) {
+		Mono<SecurityContext> reactive = user.reactive();
+		if (reactive == null) {
+			return CallToken.of(read(user.authentication(), lacking));
 		}
-		return new SecurityContextToken(ReactiveSecurityContextHolder.getContext()
-			.map((context) -> read(context.getAuthentication(), lacking))
+		return new SecurityContextToken(reactive.map((context) -> read(context.getAuthentication(), lacking))
 			.defaultIfEmpty(BearerToken.NOBODY)
-			.contextWrite(Context.of(reactor).putAll(user))
+			.contextWrite(reactor)
 			.toFuture());
 	}
 

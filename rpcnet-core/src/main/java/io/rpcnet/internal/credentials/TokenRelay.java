@@ -11,13 +11,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.ClassUtils;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.context.SecurityContexts;
+import io.rpcnet.internal.context.SecurityUser;
+import io.rpcnet.internal.context.ThreadCaller;
 import io.rpcnet.internal.security.Authentications;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
@@ -25,16 +27,16 @@ import io.rpcnet.internal.wire.BearerToken;
 /**
  * Relays the token of the call or HTTP request that is being handled. If that has no
  * token, the new call is anonymous: otherwise its callers would get the permissions of
- * this application. If a director has withheld the token, the new call fails.
+ * this application. If a director has withheld the token, the new call fails. Only a call
+ * with {@link RpcContext#asApplication()} is made as this application.
  */
 public final class TokenRelay implements TokenSource {
 
 	private static final Logger logger = LoggerFactory.getLogger(TokenRelay.class);
 
-	private static final boolean securityPresent = ClassUtils
-		.isPresent("org.springframework.security.oauth2.core.OAuth2Token", TokenRelay.class.getClassLoader());
-
 	private final String key;
+
+	private final @Nullable CachedToken own;
 
 	/** Whether to warn if a call outside of an RPC handler has no token. */
 	private final AtomicBoolean warns;
@@ -51,25 +53,36 @@ public final class TokenRelay implements TokenSource {
 	/**
 	 * Create a relay.
 	 * @param key the property that asks for it
+	 * @param own the token of calls as the application, or null for its certificate
 	 * @param authenticates whether the application can authenticate HTTP requests by
 	 * their tokens
 	 * @param converter describes the application's JWT converter
 	 */
-	public TokenRelay(String key, boolean authenticates, Supplier<String> converter) {
+	public TokenRelay(String key, @Nullable CachedToken own, boolean authenticates, Supplier<String> converter) {
+		ThreadCaller.enableRelay();
 		this.key = key;
+		this.own = own;
 		this.warns = new AtomicBoolean(!authenticates);
 		this.converter = converter;
 	}
 
+	@Nullable CachedToken own() {
+		return this.own;
+	}
+
 	@Override
-	public CallToken of(ResolvedCaller caller, ContextView reactor) {
-		ContextView user = caller.user();
-		if (user == null) {
-			RpcContext handled = Objects.requireNonNull(caller.handled());
-			checkSwitchedUser(caller, handled, reactor);
-			return (CallIdentity.of(handled) instanceof Caller known) ? of(known) : CallToken.NOBODY;
+	public @Nullable CallToken of(CallerSnapshot caller, ContextView reactor) {
+		CallIdentity user = caller.user();
+		if (user == CallIdentity.APPLICATION) {
+			return this.own;
 		}
-		CallToken token = securityPresent ? SecurityContextToken.of(user, reactor, this.lacking) : CallToken.NOBODY;
+		RpcContext handled = caller.call();
+		if (handled != null && !(user instanceof SecurityUser)) {
+			checkSwitchedUser(caller, handled, reactor);
+			return (user instanceof Caller known) ? of(known) : CallToken.NOBODY;
+		}
+		CallToken token = (user instanceof SecurityUser found) ? SecurityContextToken.of(found, reactor, this.lacking)
+				: CallToken.NOBODY;
 		if (token == CallToken.NOBODY && this.warns.get() && this.warns.getAndSet(false)) {
 			logger.warn("'{}' is set, but a call outside of an RPC handler has no token, so it is anonymous. "
 					+ "To relay the tokens of HTTP requests, add the dependency "
@@ -79,32 +92,32 @@ public final class TokenRelay implements TokenSource {
 	}
 
 	/** Warn once if a handler has replaced or removed the user whose token it relays. */
-	private void checkSwitchedUser(ResolvedCaller caller, RpcContext handled, ContextView reactor) {
+	private void checkSwitchedUser(CallerSnapshot caller, RpcContext handled, ContextView reactor) {
 		if (!this.reportedSwitch.get() && hasSwitchedUser(caller, handled, reactor)
 				&& !this.reportedSwitch.getAndSet(true)) {
 			logger.warn("The security context of an RPC handler has another user than its caller, or none, but '{}' "
 					+ "relays the token of that caller. To call as another user, pass the result of an "
-					+ "RpcContext.capture() from that user's own request. To call as the application, give the contract an RpcTokenProvider",
+					+ "RpcContext.capture() from that user's own request. To call as the application, pass RpcContext.asApplication()",
 					this.key, new IllegalStateException("The stack trace of the call"));
 		}
 	}
 
-	private static boolean hasSwitchedUser(ResolvedCaller caller, RpcContext handled, ContextView reactor) {
+	private static boolean hasSwitchedUser(CallerSnapshot caller, RpcContext handled, ContextView reactor) {
 		if (InternalRpcContext.isEntered(handled)) {
-			Principal user = SecurityContexts.user(SecurityContexts.ofThread());
+			CallIdentity user = SecurityContexts.held(SecurityContexts.ofThread());
 			// A handler that passes its context asks for the token of its caller
-			boolean removed = user == null && !caller.isPassedOn(reactor) && securityPresent
+			boolean removed = user == null && !caller.isPassedOn() && SecurityContexts.areSupported()
 					&& Authentications.isOfApplication(handled.principal());
 			if (removed || isOtherUser(user, handled)) {
 				return true;
 			}
 		}
-		return caller.origin() == ResolvedCaller.Origin.SUBSCRIBER && SecurityContexts.hasReactive(reactor)
-				&& isOtherUser(SecurityContexts.user(SecurityContexts.forBothHolders(SecurityContexts.in(reactor))),
-						handled);
+		return RpcContext.from(reactor) == handled && SecurityContexts.hasReactive(reactor)
+				&& isOtherUser(SecurityContexts.in(reactor), handled);
 	}
 
-	private static boolean isOtherUser(@Nullable Principal user, RpcContext handled) {
+	private static boolean isOtherUser(@Nullable CallIdentity found, RpcContext handled) {
+		Principal user = (found != null) ? found.principal() : null;
 		if (user == null) {
 			return false;
 		}

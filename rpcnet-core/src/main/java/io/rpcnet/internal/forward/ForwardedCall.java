@@ -10,13 +10,13 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
 
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.ForwardedRequest;
 import io.rpcnet.internal.client.ClientCall;
 import io.rpcnet.internal.client.ClientCallFlux;
 import io.rpcnet.internal.client.ClientCallMono;
 import io.rpcnet.internal.client.ClientMethod;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.WireErrors;

@@ -5,8 +5,8 @@ import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.PassingOperator;
+import io.rpcnet.internal.context.CallSpan;
 
 /**
  * The responses to a forwarded request that is traced. Ends its span with them.

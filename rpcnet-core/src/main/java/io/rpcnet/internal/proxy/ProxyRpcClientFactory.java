@@ -36,11 +36,11 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.BroadcastWait;
+import io.rpcnet.internal.client.CallerWarnings;
 import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.RetryBudget;
-import io.rpcnet.internal.client.context.ContextWarnings;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.client.settings.ContractSettings;
@@ -160,7 +160,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	/** Make calls as soon as the nodes that export a contract are known. */
 	<R> Flux<R> broadcast(Class<?> contract, Function<List<Node>, Flux<R>> calls) {
 		Client client = client(contract);
-		return this.broadcasts.call(client.all(), this.tokens.callers(client.name()), calls);
+		return this.broadcasts.call(client.all(), this.tokens.callers(client.name(), false), calls);
 	}
 
 	private Client client(Class<?> contract) {
@@ -238,9 +238,9 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		String contract = method.service();
 		return new ClientMethod(method, version, codec, selector, policy(method, version, codec, Map.of()),
 				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
-				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract),
+				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract, fixed),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new ContextWarnings());
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings());
 	}
 
 	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, MethodCodec codec,

@@ -8,9 +8,8 @@ import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
-import org.springframework.security.oauth2.core.OAuth2Token;
-import org.springframework.util.ClassUtils;
 
+import io.rpcnet.internal.context.SecurityUser;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -18,9 +17,6 @@ import io.rpcnet.internal.wire.BearerToken;
  * chooses.
  */
 public final class Authentications {
-
-	private static final boolean tokensPresent = ClassUtils
-		.isPresent("org.springframework.security.oauth2.core.OAuth2Token", Authentications.class.getClassLoader());
 
 	private static final AuthenticationTrustResolver trust = new AuthenticationTrustResolverImpl();
 
@@ -32,12 +28,8 @@ public final class Authentications {
 	 * @return the token, or null if it has none
 	 */
 	public static @Nullable BearerToken token(@Nullable Authentication user) {
-		if (user == null || !tokensPresent) {
-			return null;
-		}
-		// Spring Security's servlet filters erase the credentials of some classes
-		Object token = (user.getCredentials() instanceof OAuth2Token) ? user.getCredentials() : user.getPrincipal();
-		return (token instanceof OAuth2Token verified) ? BearerToken.of(verified.getTokenValue()) : null;
+		String token = SecurityUser.tokenOf(user);
+		return (token != null) ? BearerToken.of(token) : null;
 	}
 
 	/**

@@ -44,6 +44,12 @@ public interface Caller extends CallIdentity {
 		return null;
 	}
 
+	@Override
+	default boolean hasToken() {
+		BearerToken token = token();
+		return (token != null && token.length() > 0) || isTokenWithheld();
+	}
+
 	/**
 	 * Return whether a filter chain has authenticated the caller, but has not kept a
 	 * token.

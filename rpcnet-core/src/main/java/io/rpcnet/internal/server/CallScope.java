@@ -2,15 +2,15 @@ package io.rpcnet.internal.server;
 
 import io.micrometer.context.integration.Slf4jThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Hooks;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.context.CallSpan;
+import io.rpcnet.internal.context.CallerContexts;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.context.ThreadLocals;
-import io.rpcnet.internal.security.CallerContexts;
 
 /**
  * Gives a thread the context of one incoming call while it runs application code for that
@@ -78,7 +78,7 @@ final class CallScope implements RpcContext.Scope {
 	// Between operators, automatic propagation removes the values of inner interceptors
 	private static boolean isEntered(ServerCall call) {
 		return InternalRpcContext.isEntered(call.context())
-				&& !(call.isIntercepted() && Hooks.isAutomaticContextPropagationEnabled());
+				&& !(call.isIntercepted() && ReactorPropagation.isAutomatic());
 	}
 
 	/**
@@ -93,7 +93,7 @@ final class CallScope implements RpcContext.Scope {
 		try {
 			scope.setOwnValues(call, owner, nested);
 			// Automatic propagation expects the thread to have all values of the context
-			if (!(values instanceof HandlerContext) || Hooks.isAutomaticContextPropagationEnabled()) {
+			if (!(values instanceof HandlerContext) || ReactorPropagation.isAutomatic()) {
 				scope.setWrittenValues(context, values);
 			}
 			return scope;
@@ -127,7 +127,7 @@ final class CallScope implements RpcContext.Scope {
 		RpcContext chosen = RpcContext.from(values);
 		if (chosen != null && chosen != context) {
 			// The scope of the call's context also ends this one
-			chosen.makeCurrent();
+			InternalRpcContext.replaceCurrent(chosen);
 		}
 		if (this.written != null) {
 			// An accessor of the application may have replaced the whole MDC

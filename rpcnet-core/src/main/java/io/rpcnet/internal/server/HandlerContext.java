@@ -7,9 +7,9 @@ import reactor.core.Exceptions;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.FatalErrors;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.context.DerivedContext;
 
 /**

@@ -10,6 +10,7 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
+import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
@@ -68,7 +69,8 @@ final class HandlerInvoker {
 	static Flux<Object> results(ServerCall call, Supplier<@Nullable Object[]> arguments) {
 		call.recordInvocation();
 		return (call.serviceMethod().limit() == null) ? admittedResults(call, arguments)
-				: Publishers.defer((context) -> {
+				: Publishers.defer((subscriber) -> {
+					Context context = subscriber.currentContext();
 					RpcException rejection = call.takeSlot();
 					return (rejection != null) ? Flux.error(rejection) : admittedResults(call, arguments);
 				});

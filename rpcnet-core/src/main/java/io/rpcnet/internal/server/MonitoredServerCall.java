@@ -11,7 +11,7 @@ import io.rpcnet.IncomingCall;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.AbstractMonitoredCall;
-import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.context.CallSpan;
 
 /**
  * The part of a {@link ServerCall} that tracks its progress, and reports it to metrics,

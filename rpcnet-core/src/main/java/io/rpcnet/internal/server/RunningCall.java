@@ -1,5 +1,6 @@
 package io.rpcnet.internal.server;
 
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
@@ -7,11 +8,14 @@ import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
 
+import io.rpcnet.CallerDoubt;
+import io.rpcnet.CallerSnapshot;
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.UserCodeErrors;
-import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.server.QueuedCall.HandlerEnd;
 import io.rpcnet.internal.server.limit.HandlerLimit;
@@ -49,6 +53,8 @@ abstract class RunningCall extends QueuedCall {
 	RunningCall(RequestLimits.Connection limits) {
 		this.limits = limits;
 	}
+
+	abstract RpcContext context();
 
 	@Override
 	final boolean hasStaticLimit() {
@@ -134,8 +140,9 @@ abstract class RunningCall extends QueuedCall {
 
 	// The stages of the future may belong to any caller, and so may this thread
 	@SuppressWarnings("try")
-	private static void cancel(CompletionStage<?> future) {
-		try (RpcContext.Scope hidden = CallerScope.hide()) {
+	private void cancel(CompletionStage<?> future) {
+		CallerSnapshot caller = Objects.requireNonNull(InternalRpcContext.caller(context()));
+		try (RpcContext.Scope hidden = CallerScope.hide(caller.doubt(CallerDoubt.Reason.LOST))) {
 			future.toCompletableFuture().cancel(true);
 		}
 	}

@@ -20,8 +20,8 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.ForwardedContracts;
 import io.rpcnet.internal.http.catalog.HttpRejection;
@@ -179,7 +179,7 @@ final class HttpCall {
 
 	/** Return what the values of filters add to a forwarded call, or null for nothing. */
 	private @Nullable RpcContext options(ContextView ofFilters) {
-		return (this.forwarding != null) ? this.gateway.locals().send(CallerSource.requestValues(ofFilters), null)
+		return (this.forwarding != null) ? this.gateway.locals().send(CallerResolver.requestValues(ofFilters), null)
 				: null;
 	}
 

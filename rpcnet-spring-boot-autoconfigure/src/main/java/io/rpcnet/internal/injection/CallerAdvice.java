@@ -1,21 +1,22 @@
 package io.rpcnet.internal.injection;
 
 import java.util.concurrent.CompletionStage;
-import java.util.function.UnaryOperator;
 
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
-import reactor.util.context.Context;
+import reactor.core.publisher.Operators;
 
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.client.ClientMethod;
-import io.rpcnet.internal.client.context.CallerScope;
-import io.rpcnet.internal.client.context.ContextualFuture;
+import io.rpcnet.internal.client.result.ContextualFuture;
+import io.rpcnet.internal.client.result.ResultSubscriber;
+import io.rpcnet.internal.context.CallerLookup;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.proxy.ClientHandler;
 
@@ -34,36 +35,37 @@ record CallerAdvice(ClientHandler client) implements MethodInterceptor {
 		}
 		ResultStyle style = method.contractMethod().result().style();
 		if (style.isReactive()) {
-			return resolvingCaller(invocation.proceed(), method, invocation.getArguments());
+			CallerLookup lookup = method.sendsCaller() ? method.lookUp(invocation.getArguments(), true) : null;
+			Object result = invocation.proceed();
+			return (result != null && lookup != null) ? resolvingCaller(result, method, lookup) : result;
 		}
-		ThreadCallerAdvice.remember(invocation, method);
+		CallerSnapshot caller = ThreadCallerAdvice.remember(invocation, method);
 		Object result = invocation.proceed();
 		return (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage)
-				? ContextualFuture.ofAdvice(stage.toCompletableFuture(), method.tracer()) : result;
+				? ContextualFuture.of(stage.toCompletableFuture(), method.callers(), caller, method.tracer()) : result;
 	}
 
-	private static @Nullable Object resolvingCaller(@Nullable Object result, ClientMethod method,
-			@Nullable Object[] arguments) {
-		// With automatic propagation, each subscription has the same Reactor context
-		// anyway
-		if (result == null || !method.sendsCaller() || Hooks.isAutomaticContextPropagationEnabled()) {
-			return result;
-		}
-		UnaryOperator<Context> resolve = (reactor) -> {
-			CallerScope scope = method.scope(arguments, reactor);
-			method.warnings().checkOperatorThread(method.contractMethod().route(), scope.caller(), reactor);
-			return scope.putInto(reactor);
-		};
+	private static Object resolvingCaller(Object result, ClientMethod method, CallerLookup lookup) {
 		// Advice also gets the result of a suspend function as one of these two
 		if (result instanceof Mono<?> single) {
-			return single.contextWrite(resolve);
+			return resolvingCaller(single.flux(), method, lookup).singleOrEmpty();
 		}
 		if (result instanceof Flux<?> many) {
-			return many.contextWrite(resolve);
+			return resolvingCaller(many, method, lookup);
 		}
 		ReactiveAdapter adapter = method.contractMethod().result().adapter();
 		return (adapter != null)
-				? adapter.fromPublisher(Flux.from(Publishers.of(adapter, result)).contextWrite(resolve)) : result;
+				? adapter.fromPublisher(resolvingCaller(Flux.from(Publishers.of(adapter, result)), method, lookup))
+				: result;
+	}
+
+	private static <T> Flux<T> resolvingCaller(Flux<T> results, ClientMethod method, CallerLookup lookup) {
+		return Publishers.defer((subscriber) -> {
+			CallerScope scope = method.scope(method.resolve(lookup, subscriber), subscriber.currentContext());
+			return results.contextWrite(scope::putInto)
+				.hide()
+				.transform(Operators.<T, T>lift((source, actual) -> ResultSubscriber.of(actual, scope.caller(), true)));
+		}).hide();
 	}
 
 }

@@ -4,67 +4,61 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
+import reactor.util.context.Context;
 
-import io.rpcnet.RpcContext;
-import io.rpcnet.internal.client.ClientInvoker;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.internal.client.ClientMethod;
-import io.rpcnet.internal.client.context.CallerScope;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
  * The innermost advice of a typed client. For a blocking or future method, outer advice
- * may proceed on another thread, as a retry or a bulkhead does. If that thread has no
- * caller, this gives it the last known caller of the invocation. In explicit mode, it
- * only warns.
+ * may proceed on another thread or in a callback, as a retry or a bulkhead does. The call
+ * then keeps the last known caller of the invocation, unless the advice has set one.
  */
 record ThreadCallerAdvice(ClientHandler client) implements MethodInterceptor {
 
 	/** The key of an attribute that the clones of an invocation share. */
-	private static final String LAST_CALLER = ThreadCaller.class.getName();
+	private static final String LAST_CALLER = LastCaller.class.getName();
 
-	/** Record the caller of this thread, before other advice runs. */
-	static void remember(MethodInvocation invocation, ClientMethod method) {
-		if (dependsOnThread(method, invocation) && invocation instanceof ProxyMethodInvocation shared) {
-			shared.setUserAttribute(LAST_CALLER,
-					ThreadCaller.of(method, ClientInvoker.checkCallback(method, invocation.getArguments())));
+	/**
+	 * Record the caller of this thread, before other advice runs.
+	 * @return the caller, or null if the call sends nothing of it
+	 */
+	static @Nullable CallerSnapshot remember(MethodInvocation invocation, ClientMethod method) {
+		if (!method.sendsCaller() || !(invocation instanceof ProxyMethodInvocation shared)) {
+			return null;
 		}
+		return remember(shared, method, ofThread(method)).caller();
 	}
 
-	private static boolean dependsOnThread(ClientMethod method, MethodInvocation invocation) {
-		return !method.contractMethod().result().style().isReactive() && method.sendsCaller()
-				&& !(method.callers().isExplicit() && method.namesCaller(invocation.getArguments()));
+	private static CallerScope remember(ProxyMethodInvocation invocation, ClientMethod method, CallerSnapshot caller) {
+		CallerScope scope = method.scope(caller, Context.empty());
+		invocation.setUserAttribute(LAST_CALLER, new LastCaller(Thread.currentThread(), scope));
+		return scope;
+	}
+
+	private static CallerSnapshot ofThread(ClientMethod method) {
+		return method.callers().resolve(null, Context.empty(), null, null, true);
 	}
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		ClientMethod method = this.client.find(invocation.getMethod());
-		if (method == null || !dependsOnThread(method, invocation)
-				|| !(invocation instanceof ProxyMethodInvocation shared)) {
+		if (method == null || !(invocation instanceof ProxyMethodInvocation shared)
+				|| !(shared.getUserAttribute(LAST_CALLER) instanceof LastCaller last)) {
 			return invocation.proceed();
 		}
-		ThreadCaller current = ThreadCaller.of(method, CallerScope.isInSharedCallback());
-		if (shared.getUserAttribute(LAST_CALLER) instanceof ThreadCaller last && last.thread() != current.thread()
-				&& current.scope().caller().isAnonymous()) {
-			if (!method.callers().isExplicit()) {
-				return last.scope().call(invocation::proceed);
-			}
-			if (!last.scope().caller().isAnonymous()) {
-				method.warnings().warnOfMovedCall(method.contractMethod().route());
-			}
+		// A task that propagates context would make an unknown caller look like its own
+		CallerSnapshot current = (last.scope().caller().doubt() == null) ? ofThread(method) : null;
+		if (current == null || current.doubt() != null
+				|| (current.isEmpty() && last.thread() != Thread.currentThread())) {
+			return last.scope().call(invocation::proceed);
 		}
-		shared.setUserAttribute(LAST_CALLER, current);
-		return invocation.proceed();
+		return remember(shared, method, current).callHere(invocation::proceed);
 	}
 
-	private record ThreadCaller(Thread thread, CallerScope scope) {
-
-		@SuppressWarnings("try")
-		static ThreadCaller of(ClientMethod method, boolean inSharedCallback) {
-			try (RpcContext.Scope hidden = inSharedCallback ? CallerScope.hide() : null) {
-				return new ThreadCaller(Thread.currentThread(),
-						CallerScope.ofThread(method.callers(), null, method.tracer()));
-			}
-		}
+	private record LastCaller(Thread thread, CallerScope scope) {
 
 	}
 

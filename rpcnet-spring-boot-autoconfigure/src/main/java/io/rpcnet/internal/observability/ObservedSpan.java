@@ -10,7 +10,7 @@ import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**

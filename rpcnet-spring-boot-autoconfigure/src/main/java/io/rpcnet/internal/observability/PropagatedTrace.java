@@ -4,12 +4,12 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.micrometer.tracing.TraceContext;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Hooks;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.call.CallSpan;
+import io.rpcnet.internal.context.CallSpan;
+import io.rpcnet.internal.context.ReactorPropagation;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
@@ -45,7 +45,7 @@ public final class PropagatedTrace implements CallSpan {
 
 	@Override
 	public RpcContext.Scope makeCurrent() {
-		if (Hooks.isAutomaticContextPropagationEnabled()) {
+		if (ReactorPropagation.isAutomatic()) {
 			// Context propagation takes the current trace to other
 			// threads as an observation
 			return this.traces.isolate(() -> observation().openScope()::close);

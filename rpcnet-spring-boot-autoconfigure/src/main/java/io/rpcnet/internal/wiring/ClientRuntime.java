@@ -8,7 +8,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 
 import io.rpcnet.internal.balancer.PeerIdentityPolicy;
 import io.rpcnet.internal.balancer.strategy.Balancing;
-import io.rpcnet.internal.client.context.FutureThreads;
+import io.rpcnet.internal.client.result.FutureThreads;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.ClientTokens;

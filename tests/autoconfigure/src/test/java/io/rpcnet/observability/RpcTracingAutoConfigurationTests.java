@@ -28,8 +28,8 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.call.CallSpan;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 

@@ -45,9 +45,6 @@ class CallIdentityTests {
 
 	private static final int COMBINATIONS = Integer.getInteger("identity.combinations", 300);
 
-	/** After this number, the client no longer inspects the stacks of calls. */
-	private static final int WARM_UP_CALLS = 200;
-
 	private static final List<String> STYLES = List.of("blocking", "future", "mono", "stream", "channel", "oneWay",
 			"failing");
 
@@ -63,11 +60,6 @@ class CallIdentityTests {
 		ContextRegistry.getInstance().registerThreadLocalAccessor("tenant", Visit.tenant);
 		plain = Shop.start(nodes, Shop.Plain.class);
 		intercepted = Shop.start(nodes, Shop.Intercepted.class);
-		for (ConfigurableApplicationContext shop : List.of(plain, intercepted)) {
-			for (int i = 0; i < WARM_UP_CALLS; i++) {
-				assertThat(order(shop, "blocking", Tokens.of("ada", Kind.PLAIN))).isEqualTo("paid");
-			}
-		}
 	}
 
 	@AfterEach
@@ -303,23 +295,23 @@ class CallIdentityTests {
 		}
 
 		/**
-		 * The downstream service sees Ada, except where the default mode has only the
-		 * signalling thread to go by. The threat model lists these cases.
+		 * The downstream service sees Ada, unless the call has only the signalling thread
+		 * to go by. It then fails if that thread has a user, or has lost one.
 		 */
 		String expectedCharge() {
 			boolean future = this.style.equals("future");
-			if (this.relay.explicit || isBlocking() || this.signaller == Signaller.OWN) {
+			if (this.relay.explicit || isBlocking() || (this.signaller == Signaller.OWN && future)) {
 				return "ada";
 			}
 			if (this.relay.auto && !future) {
 				// Reactor restores the context of the first subscriber of a cache
-				return (this.bridge == Bridge.CACHE) ? "nobody" : "ada";
+				return (this.bridge == Bridge.CACHE && this.signaller != Signaller.OWN)
+						? ((this.signaller == Signaller.JOIN) ? "failure" : "nobody") : "ada";
 			}
 			return switch (this.signaller) {
-				case HANDLER -> "bob";
-				// Only a plain callback leaves no sign of a shared result on the stack
-				case STAGE -> (this.bridge == Bridge.CALLBACKS && !future) ? "bob" : "nobody";
-				default -> "nobody";
+				case OWN -> (this.bridge == Bridge.CALLBACKS) ? "failure" : "ada";
+				case TIMER -> "nobody";
+				default -> "failure";
 			};
 		}
 

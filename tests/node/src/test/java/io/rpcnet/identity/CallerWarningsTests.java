@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.security.Principal;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,6 @@ import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcCallLocal;
@@ -40,7 +39,6 @@ import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcClientFactory;
 
-import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -98,36 +96,17 @@ class CallerWarningsTests {
 	@Test
 	void callThatAnOperatorMakesWithoutTheUserOfItsChainIsReportedOnce(CapturedOutput output) {
 		Names names = startRelaying();
-		for (Mono<String> call : List.of(names.own(null), names.retried(null))) {
+		for (Supplier<Mono<String>> call : List.<Supplier<Mono<String>>>of(() -> names.own(null),
+				() -> names.retried(null))) {
 			String ada = Tokens.of("ada", Tokens.Kind.PLAIN);
-			Mono<String> chain = Mono.delay(Duration.ZERO).then(call);
+			Mono<String> chain = Mono.delay(Duration.ZERO).flatMap((tick) -> call.get());
 			int before = output.length();
 			assertThat(chain.contextWrite(RpcContext.capture()::putInto).block()).isEqualTo("nobody");
-			assertThat(call.block()).isEqualTo("nobody");
+			assertThat(call.get().block()).isEqualTo("nobody");
 			assertThat(output.toString().substring(before)).doesNotContain("an operator such as flatMap");
 			assertThat(Tokens.as(ada, () -> chain.then(chain).block())).isEqualTo("nobody");
 			assertThat(output.toString().substring(before)).containsOnlyOnce("an operator such as flatMap");
 		}
-	}
-
-	@Test
-	@SuppressWarnings("try")
-	void contextCaptureThatReplacesTheCallerIsReportedOnce(CapturedOutput output) {
-		Names names = startRelaying();
-		RpcContext ada = Tokens.as(Tokens.of("ada", Tokens.Kind.PLAIN), RpcContext::capture);
-		RpcContext bob = Tokens.as(Tokens.of("bob", Tokens.Kind.PLAIN), RpcContext::capture);
-		Sinks.One<String> shared = Sinks.one();
-		CompletableFuture<String> name = shared.asMono()
-			.flatMap((value) -> names.own(null).contextCapture())
-			.contextWrite(bob::putInto)
-			.toFuture();
-		assertThat(names.own(null).contextWrite(ada::putInto).contextWrite(bob::putInto).block()).isEqualTo("ada");
-		assertThat(output).doesNotContain("another caller than that of its chain");
-		try (RpcContext.Scope scope = ada.makeCurrent()) {
-			shared.tryEmitValue("");
-		}
-		assertThat(name).succeedsWithin(SOON).isEqualTo("ada");
-		assertThat(output).containsOnlyOnce("another caller than that of its chain");
 	}
 
 	private Names startRelaying() {

@@ -26,7 +26,6 @@ import org.springframework.security.config.annotation.web.reactive.EnableWebFlux
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.security.oauth2.server.resource.authentication.ReactiveJwtAuthenticationConverterAdapter;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -179,42 +178,12 @@ class ExplicitRelayTests {
 
 	@Test
 	@Tag("slow")
-	void inDefaultModeContextOfAnotherCallGetsAWarning(CapturedOutput output) {
-		ConfigurableApplicationContext shop = Shop.start(nodes, Shop.Plain.class,
-				"--rpcnet.client.contracts[identity.ExplicitBank].token.relay-from=thread");
-		Visit ada = new Visit(Visit.Bridge.CALLBACKS, true);
-		CompletableFuture.runAsync(() -> Tokens.as(ADA, () -> shop.getBean(Shop.Front.class).order("mono", ada, null)));
-		assertThat(ada.waiting).succeedsWithin(Timeouts.SOON);
-		String bob = new Visit(Visit.Bridge.CALLBACKS, false).id;
-		Requests.post(shop, "/rpc/identity.Orders/v1/signal",
-				"{\"own\":\"%s\",\"other\":\"%s\",\"way\":\"HANDLER\"}".formatted(bob, ada.id), "Authorization",
-				"Bearer " + BOB);
-		assertThat(ada.charged).succeedsWithin(Timeouts.SOON).isEqualTo("bob");
-		assertThat(output).containsOnlyOnce("'identity.ExplicitBank.charge' is called with the RpcContext of one call");
-	}
-
-	@Test
-	@Tag("slow")
 	void startupWarnsOfRelayFromThreadsAndNamesBothRemedies(CapturedOutput output) {
 		int before = output.length();
 		Shop.start(nodes, Shop.Plain.class).close();
 		assertThat(output.toString().substring(before)).containsOnlyOnce(THREAD_WARNING)
 			.contains("'spring.reactor.context-propagation=auto'", "spring-boot-reactor",
 					"'rpcnet.client.token.relay-from=explicit'");
-	}
-
-	@Test
-	@Tag("slow")
-	void startupWarnsOfRelayFromInheritedSecurityContexts(CapturedOutput output) {
-		SecurityContextHolderStrategy original = SecurityContextHolder.getContextHolderStrategy();
-		SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_INHERITABLETHREADLOCAL);
-		try {
-			Shop.start(nodes, Shop.Plain.class).close();
-			assertThat(output).containsOnlyOnce("With MODE_INHERITABLETHREADLOCAL");
-		}
-		finally {
-			SecurityContextHolder.setContextHolderStrategy(original);
-		}
 	}
 
 	@ParameterizedTest

@@ -88,7 +88,10 @@ class OrderService implements Orders {
 	private Receipt pay(Visit visit, RpcContext context) {
 		CompletableFuture<String> charged = visit.explicit ? this.explicitBank.charge(null, context)
 				: this.bank.charge(null);
-		charged.exceptionally(Throwable::toString).thenAccept(visit.charged::complete);
+		charged
+			.exceptionally(
+					(failure) -> failure.getMessage().contains("was not called") ? "failure" : failure.toString())
+			.thenAccept(visit.charged::complete);
 		return Receipt.of(visit);
 	}
 

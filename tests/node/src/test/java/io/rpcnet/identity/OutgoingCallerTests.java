@@ -1,13 +1,15 @@
 package io.rpcnet.identity;
 
+import java.security.Principal;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -41,12 +43,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import org.springframework.util.StringUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
@@ -69,7 +72,6 @@ import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.client.RpcClient;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.client.RpcFallback;
-import io.rpcnet.internal.client.context.ContextWarnings;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -229,13 +231,21 @@ class OutgoingCallerTests {
 	}
 
 	@Test
-	void blockingFallbackKeepsItsCallerInTheStageOfAnotherFuture() {
-		fallback = () -> app.accounts.blocking(null);
-		failures.set(1);
-		CompletableFuture<String> own = new CompletableFuture<>();
-		CompletableFuture<String> stage = own.thenApply((first) -> app.accounts.blocking(null));
-		as("ada", () -> own.complete(""));
-		assertThat(stage).isCompletedWithValue(ADA);
+	void callInTheStageOfAnotherFutureFailsWithoutItsFallback() {
+		CompletableFuture<String> shared = new CompletableFuture<>();
+		CompletableFuture<String> stage = shared.thenApply((first) -> app.accounts.blocking(null));
+		as("bob", () -> shared.complete(""));
+		assertFails(stage, "'caller.Accounts.blocking' was not called", "may work for another user",
+				"RpcContext.capture()", "context::putInto", "context.makeCurrent()");
+		assertThat(intercepted).isEmpty();
+	}
+
+	@Test
+	void callThatSendsNothingOfItsThreadWorksInAnyCallback() {
+		CompletableFuture<String> shared = new CompletableFuture<>();
+		CompletableFuture<String> stage = shared.thenApply((first) -> app.accounts.blocking(null));
+		shared.complete("");
+		assertThat(stage).isCompletedWithValue(NOBODY);
 	}
 
 	@Test
@@ -323,7 +333,7 @@ class OutgoingCallerTests {
 	}
 
 	@Test
-	void monoOfAnAdvisedFutureKeepsTheCompletingThreadOnlyForItsOwnUser() {
+	void monoOfAnAdvisedFutureDoesNotGetTheCompletingThread() {
 		CompletableFuture<String> shared = pendingAdvisedFuture();
 		Supplier<CompletableFuture<String>> subscribe = () -> Mono.fromFuture(shared)
 			.map((first) -> current())
@@ -331,25 +341,25 @@ class OutgoingCallerTests {
 			.toFuture();
 		List<CompletableFuture<String>> seen = List.of(as("ada", subscribe), as("bob", subscribe));
 		as("ada", () -> shared.complete(""));
-		assertThat(seen).map(CompletableFuture::join).containsExactly(ADA, this.auto ? BOB : NOBODY);
+		assertThat(seen).map(CompletableFuture::join)
+			.containsExactly(this.auto ? ADA : NOBODY, this.auto ? BOB : NOBODY);
 	}
 
 	@Test
-	void adviceThatGivesItsThreadTheCallerAlsoKeepsItForAPromise() {
+	void stageOfAnAdvisedFutureDoesNotGetTheUserWhoCompletesIt() {
 		CompletableFuture<String> advised = pendingAdvisedFuture();
-		CompletableFuture<String> promise = new CompletableFuture<>();
-		CompletableFuture<String> dependent = promise.thenApply((first) -> app.accounts.blocking(null));
-		as("ada", () -> advised.whenComplete((value, failure) -> promise.complete(value)));
+		CompletableFuture<String> ofJob = advised.thenApply((first) -> app.accounts.blocking(null));
 		as("ada", () -> advised.complete(""));
-		assertThat(dependent).isCompletedWithValue(ADA);
+		assertThat(ofJob).isCompletedWithValue(NOBODY);
 	}
 
 	@Test
-	void userWhoCancelsAnAdvisedFutureKeepsItsDependents() {
-		CompletableFuture<String> advised = pendingAdvisedFuture();
-		CompletableFuture<String> dependent = CompletableFuture.allOf(advised).handle((value, failure) -> current());
-		as("ada", () -> advised.cancel(true));
-		assertThat(dependent).isCompletedWithValue(ADA);
+	void dependentOfACancelledFutureFailsInsteadOfBecomingAnonymous() {
+		CompletableFuture<String> advised = as("ada", OutgoingCallerTests::pendingAdvisedFuture);
+		CompletableFuture<String> dependent = CompletableFuture.allOf(advised)
+			.handle((value, failure) -> app.accounts.blocking(null));
+		as("bob", () -> advised.cancel(true));
+		assertFails(dependent, "has lost its caller");
 	}
 
 	@Test
@@ -366,49 +376,78 @@ class OutgoingCallerTests {
 	}
 
 	@Test
-	void publisherInTheDependentOfAFutureThatAStageCompletesWarnsOnce(CapturedOutput output) {
+	void eachStyleFailsInTheDependentOfAFutureThatAStageCompletes() {
 		CompletableFuture<String> shared = new CompletableFuture<>();
-		CompletableFuture<String> dependent = shared.thenCompose((first) -> app.accounts.mono().toFuture());
+		List<CompletableFuture<String>> dependents = List.of(shared.thenApply((first) -> app.accounts.blocking(null)),
+				shared.thenCompose((first) -> app.accounts.mono().toFuture()),
+				shared.thenCompose((first) -> app.retried.repeated()));
 		as("ada", () -> app.accounts.future(null).thenAccept(shared::complete));
-		assertThat(dependent).succeedsWithin(SOON);
-		assertThat(
-				StringUtils.countOccurrencesOf(output.toString(), "'caller.Accounts.mono' is called from the callback"))
-			.isEqualTo(this.auto ? 0 : 1);
+		dependents.forEach((dependent) -> assertFails(dependent, "was not called"));
 	}
 
 	@Test
-	void dependentOfAFutureThatAStageCompletesIsAnonymousAndWarnsOnce(CapturedOutput output) {
+	void capturedContextHasItsUserUnlessACallbackHasCapturedIt() {
+		assertThat(as("ada", RpcContext::capture).principal().getName()).isEqualTo("ada");
+		assertThat(inHandler("ada", (ada) -> RpcContext.capture().principal().getName())).isEqualTo("ada");
+		assertThat(RpcContext.capture().principal()).isNull();
 		CompletableFuture<String> shared = new CompletableFuture<>();
-		CompletableFuture<String> dependent = shared.thenApply((first) -> app.accounts.blocking(null));
-		as("ada", () -> app.accounts.future(null).thenAccept(shared::complete));
-		assertThat(dependent).succeedsWithin(SOON).isEqualTo(NOBODY);
-		// The run without automatic propagation comes first
-		assertThat(StringUtils.countOccurrencesOf(output.toString(),
-				"'caller.Accounts.blocking' is called from the callback"))
-			.isEqualTo(this.auto ? 0 : 1);
+		CompletableFuture<Principal> user = shared.thenApply((first) -> RpcContext.capture().principal());
+		as("bob", () -> shared.complete(""));
+		assertFails(user, "The captured context has no user");
 	}
 
 	@Test
-	void adviceThatSendsTheCallOfSuchADependentOnAnotherThreadWarnsOnce(CapturedOutput output) {
-		CompletableFuture<String> shared = new CompletableFuture<>();
-		CompletableFuture<String> dependent = shared.thenCompose((first) -> app.retried.repeated());
-		as("ada", () -> app.accounts.future(null).thenAccept(shared::complete));
-		assertThat(dependent).succeedsWithin(SOON).isEqualTo(NOBODY);
-		assertThat(StringUtils.countOccurrencesOf(output.toString(),
-				"'caller.Retried.repeated' is called from the callback"))
-			.isEqualTo(this.auto ? 0 : 1);
+	void handlersContextAsAnArgumentWinsOverTheThread() {
+		assertThat(inHandler("ada", (ada) -> onNewThread(() -> inHandler("bob",
+				(bob) -> Set.copyOf(inEachStyle(app.accounts, ada.mutate().requestId("derived").build())).toString()))))
+			.isEqualTo("[%s]", ADA);
 	}
 
 	@Test
-	void captureWarnsOnlyInSuchADependent(CapturedOutput output) {
-		((AtomicBoolean) ReflectionTestUtils.getField(ContextWarnings.class, "reportedCapture")).set(false);
-		as("ada", () -> app.accounts.future(null).thenRun(RpcContext::capture)).join();
-		assertThat(output).doesNotContain("capture() is called");
-		CompletableFuture<String> shared = new CompletableFuture<>();
-		shared.thenRun(RpcContext::capture);
-		shared.thenRun(RpcContext::capture);
-		as("ada", () -> app.accounts.future(null).thenAccept(shared::complete)).join();
-		assertThat(output).containsOnlyOnce("capture() is called from the callback");
+	void contextWithOnlyOptionsNamesNoCaller() {
+		assertThat(as("ada", () -> inEachStyle(app.accounts, RpcContext.ofDeadlineAfter(SOON)))).containsOnly(ADA);
+	}
+
+	@Test
+	void callerThatIsPutOverTheWrittenOneWithoutPutIntoFails() {
+		RpcContext ada = as("ada", RpcContext::capture);
+		RpcContext bob = as("bob", RpcContext::capture);
+		assertFails(app.accounts.mono()
+			.contextWrite(Context.of(RpcContext.class, bob))
+			.contextWrite(ada::putInto)
+			.toFuture(), "other code has set another user");
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void writtenCallerWinsOverOneThatACallbackCopiesFromItsThread() {
+		Sinks.One<String> shared = Sinks.one();
+		CompletableFuture<String> seen = shared.asMono()
+			.flatMap((value) -> app.accounts.mono().contextCapture())
+			.contextWrite(as("ada", RpcContext::capture)::putInto)
+			.toFuture();
+		try (RpcContext.Scope scope = as("bob", RpcContext::capture).makeCurrent()) {
+			shared.tryEmitValue("");
+		}
+		assertThat(seen).succeedsWithin(SOON).isEqualTo(ADA);
+	}
+
+	@Test
+	void inheritedUserCountsOnlyInATaskThatHasSetIt() {
+		SecurityContextHolderStrategy original = SecurityContextHolder.getContextHolderStrategy();
+		SecurityContextHolder.setStrategyName(SecurityContextHolder.MODE_INHERITABLETHREADLOCAL);
+		try {
+			Supplier<String> call = () -> app.retried.plain().block();
+			Executor inheriting = (task) -> new Thread(task).start();
+			Executor propagating = (task) -> inheriting.execute(new ContextPropagatingTaskDecorator().decorate(task));
+			assertFails(as("ada", () -> CompletableFuture.supplyAsync(call, inheriting)),
+					"MODE_INHERITABLETHREADLOCAL");
+			assertThat(as("ada", () -> CompletableFuture.supplyAsync(call, propagating))).succeedsWithin(SOON)
+				.isEqualTo(ADA);
+		}
+		finally {
+			SecurityContextHolder.setContextHolderStrategy(original);
+		}
 	}
 
 	@Test
@@ -421,21 +460,20 @@ class OutgoingCallerTests {
 			Mono<String> called = source.asMono().cache().flatMapMany((first) -> call).last();
 			Supplier<CompletableFuture<String>> subscribe = () -> called.contextCapture().toFuture();
 			List<CompletableFuture<String>> seen = List.of(as("ada", subscribe),
-					Tokens.as(Tokens.of("bob", Tokens.Kind.PLAIN), subscribe), subscribe.get());
+					Tokens.as(Tokens.of("bob", Tokens.Kind.PLAIN), subscribe));
+			CompletableFuture<String> ofJob = subscribe.get().exceptionally((failure) -> NOBODY);
 			as("ada", () -> source.tryEmitValue(""));
-			assertThat(seen).map(CompletableFuture::join).containsExactly(ADA, "bob of null", NOBODY);
+			assertThat(seen).map(CompletableFuture::join).containsExactly(ADA, "bob of null");
+			assertThat(ofJob).succeedsWithin(SOON).isEqualTo(NOBODY);
 		}
 	}
 
 	@Test
-	void inExplicitModeAdviceThatMovesAFutureAwayFromItsCallerWarnsOnce(CapturedOutput output) {
+	void inExplicitModeAdviceThatMovesAFutureAwayFromItsCallerFails() {
 		RpcContext ada = as("ada", RpcContext::capture);
 		assertThat(List.of(app.moved.repeated(null).join(), as("bob", () -> app.moved.repeated(ada)).join()))
 			.containsExactly(NOBODY, ADA);
-		assertThat(output).doesNotContain("'caller.Moved.repeated' is called anonymously");
-		assertThat(as("ada", () -> app.moved.repeated(null))).succeedsWithin(SOON).isEqualTo(NOBODY);
-		assertThat(StringUtils.countOccurrencesOf(output.toString(), "'caller.Moved.repeated' is called anonymously"))
-			.isEqualTo(this.auto ? 0 : 1);
+		assertFails(as("ada", () -> app.moved.repeated(null)), "only the thread has a token");
 	}
 
 	@Test
@@ -447,37 +485,38 @@ class OutgoingCallerTests {
 	}
 
 	@Test
-	void ownRetryIsAnonymousAndWarnsOnceUnlessReactorPropagates(CapturedOutput output) {
-		int before = output.length();
-		failures.set(2);
-		assertThat(as("ada", () -> app.retried.plain().retryWhen(Retry.fixedDelay(2, Duration.ofMillis(1))).block()))
-			.isEqualTo(this.auto ? ADA : NOBODY);
-		assertThat(StringUtils.countOccurrencesOf(output.toString().substring(before),
-				"'caller.Retried.plain' is called anonymously"))
-			.isEqualTo(this.auto ? 0 : 1);
+	void ownRetryFailsInsteadOfBecomingAnonymous() {
+		failures.set(1);
+		Retry once = Retry.fixedDelay(1, Duration.ofMillis(1)).onRetryExhaustedThrow((retry, last) -> last.failure());
+		assertFails(as("ada", () -> app.retried.plain().retryWhen(once).toFuture()), "has lost its caller");
+		failures.set(1);
+		assertThat(as("ada", () -> app.retried.plain().retryWhen(once).contextCapture().block())).isEqualTo(ADA);
 	}
 
 	@Test
-	void inExplicitModeOnlyAPublisherThatHasFailedFailsAgain() {
+	void inExplicitModeARetryOfAFailedPublisherFailsAgain() {
 		Mono<String> shared = app.explicit.mono();
+		Retry once = Retry.fixedDelay(1, Duration.ofMillis(1)).onRetryExhaustedThrow((retry, last) -> last.failure());
 		assertThat(shared.contextWrite(as("ada", RpcContext::capture)::putInto).block()).isEqualTo(ADA);
-		assertThat(shared.block()).isEqualTo(NOBODY);
-		assertThatIllegalStateException().isThrownBy(() -> as("bob", shared::block));
-		assertThatIllegalStateException().isThrownBy(shared::block)
+		assertThatIllegalStateException().isThrownBy(() -> as("bob", shared.retryWhen(once)::block))
 			.withMessageContaining("only the thread has a token");
+		assertThat(shared.block()).isEqualTo(NOBODY);
 	}
 
 	@Test
 	@SuppressWarnings("try")
-	void captureThatIgnoresTheTenantOfItsThreadWarnsOnce(CapturedOutput output) {
-		((AtomicBoolean) ReflectionTestUtils.getField(ContextWarnings.class, "reportedRecapture")).set(false);
-		int before = output.length();
-		try (RpcContext.Scope scope = as("ada", RpcContext::capture).makeCurrent()) {
-			assertThat(as("ada", () -> app.accounts.blocking(RpcContext.capture()))).isEqualTo(ADA);
-			assertThat(output.toString().substring(before)).doesNotContain("capture() ignores");
-			assertThat(as("bob", () -> app.accounts.blocking(RpcContext.capture()))).isEqualTo(ADA);
-		}
-		assertThat(output.toString().substring(before)).containsOnlyOnce("capture() ignores");
+	void currentContextBringsItsTenantWhichItsCodeCanChange() {
+		RpcContext ada = as("ada", RpcContext::capture);
+		assertThat(as("bob", () -> {
+			List<String> seen = new ArrayList<>();
+			try (RpcContext.Scope scope = ada.makeCurrent()) {
+				seen.add(app.accounts.blocking(null));
+				tenant.set("shared");
+				seen.addAll(List.of(app.accounts.blocking(null), app.accounts.blocking(RpcContext.capture())));
+			}
+			seen.add(current());
+			return seen;
+		})).containsExactly(ADA, "ada of shared", "ada of shared", BOB);
 	}
 
 	@Test
@@ -522,6 +561,14 @@ class OutgoingCallerTests {
 		assertThat(as("bob", () -> shared.contextWrite(ada::putInto).collectList().block())).containsOnly(ADA);
 		assertThat(as("bob", () -> shared.collectList().block())).containsOnly(BOB);
 		assertThat(shared.collectList().block()).containsOnly(NOBODY);
+	}
+
+	private static void assertFails(CompletableFuture<?> call, String... message) {
+		assertThat(call).failsWithin(SOON)
+			.withThrowableThat()
+			.havingRootCause()
+			.isInstanceOf(IllegalStateException.class)
+			.withMessageContainingAll(message);
 	}
 
 	private static void registerOwnAccessor() {

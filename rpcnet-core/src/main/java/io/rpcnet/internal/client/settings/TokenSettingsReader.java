@@ -2,12 +2,11 @@ package io.rpcnet.internal.client.settings;
 
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,8 +27,8 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.client.RelayFrom;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.context.CallLocals;
+import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.credentials.CachedToken;
-import io.rpcnet.internal.credentials.CallerSource;
 import io.rpcnet.internal.credentials.ClientCredentialsTokens;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.credentials.ProviderTokens;
@@ -71,24 +70,22 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 	public ClientTokens read(RpcClientProperties.@Nullable Token common, Map<String, ContractSettings> contracts,
 			BooleanSupplier encrypted, TokenWithholding withholding) {
 		Map<String, TokenSource> ofContracts = new HashMap<>();
-		Map<String, CallerSource> callers = new HashMap<>();
-		Set<String> named = new HashSet<>();
+		Map<String, CallerResolver> callers = new HashMap<>();
+		CachedToken own = cached(common, COMMON);
+		CachedToken ofApplication = (own != null) ? own : ofBean(contracts);
+		TokenSource ofAll = source(common, COMMON, ofApplication);
 		contracts.forEach((name, contract) -> {
-			RpcClientProperties.Token own = contract.token();
-			String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
-			TokenSource source = source(own, key);
-			if (own != null && own.relayFrom() != null) {
-				callers.put(name, callers(own, key));
-			}
-			if (own != null && source != null) {
-				ofContracts.put(name, source);
-				named.add(String.valueOf(own.provider()));
+			RpcClientProperties.Token token = contract.token();
+			if (token != null) {
+				String key = ConfigurableNames.key(ContractSettingsReader.CONTRACTS, name) + ".token";
+				CachedToken cached = cached(token, key);
+				boolean inherits = cached == null && token.relay() && contract.addresses().isEmpty();
+				ofContracts.computeIfAbsent(name, (absent) -> source(token, key, inherits ? ofApplication : cached));
+				if (token.relayFrom() != null) {
+					callers.put(name, callers(token, key));
+				}
 			}
 		});
-		TokenSource ofAll = source(common, COMMON);
-		if (ofAll == null) {
-			ofAll = ofBean(named);
-		}
 		if ((ofAll != null || !ofContracts.isEmpty()) && !encrypted.getAsBoolean()) {
 			throw new FailureAnalyzedException(
 					"Calls would send a token over connections without TLS, where an attacker could read and reuse it.",
@@ -100,14 +97,14 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 			warnOfFixedAddresses(contracts);
 			contracts.forEach(TokenSettingsReader::warnOfDisabledToken);
 		}
-		CachedToken own = (ofAll instanceof CachedToken cached) ? cached : null;
-		return new ClientTokens(own, (own != null) ? null : ofAll, ofContracts, withholding, callers(common, COMMON),
-				callers);
+		boolean relays = ofAll instanceof TokenRelay;
+		return new ClientTokens(relays ? null : ofApplication, relays ? ofAll : null, ofContracts, withholding,
+				callers(common, COMMON), callers);
 	}
 
-	private CallerSource callers(RpcClientProperties.@Nullable Token token, String key) {
+	private CallerResolver callers(RpcClientProperties.@Nullable Token token, String key) {
 		boolean explicit = token != null && token.relayFrom() == RelayFrom.EXPLICIT;
-		return new CallerSource(explicit ? key + ".relay-from" : null, this.locals);
+		return new CallerResolver(explicit ? key + ".relay-from" : null, false, false, this.locals);
 	}
 
 	private static void warnOfFixedAddresses(Map<String, ContractSettings> contracts) {
@@ -137,7 +134,13 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 		}
 	}
 
-	private @Nullable TokenSource source(RpcClientProperties.@Nullable Token token, String key) {
+	private @Nullable TokenSource source(RpcClientProperties.@Nullable Token token, String key,
+			@Nullable CachedToken own) {
+		return (token == null || !token.relay()) ? own : new TokenRelay(key + ".relay", own, isPresent(WEB_SECURITY),
+				() -> isPresent(JWT) ? TokenConverters.describe(this.beans) : "a converter of tokens");
+	}
+
+	private @Nullable CachedToken cached(RpcClientProperties.@Nullable Token token, String key) {
 		if (token == null) {
 			return null;
 		}
@@ -146,12 +149,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 			entries.put(key + ".file", token.file());
 			entries.put(key + ".registration", token.registration());
 			entries.put(key + ".provider", token.provider());
-			entries.put(key + ".relay", token.relay() ? true : null);
 		});
-		if (token.relay()) {
-			return new TokenRelay(key + ".relay", isPresent(WEB_SECURITY),
-					() -> isPresent(JWT) ? TokenConverters.describe(this.beans) : "a converter of tokens");
-		}
 		if (token.value() != null) {
 			String value = token.value();
 			return kept("'%s.value'".formatted(key), () -> Mono.just(value), Duration.ofDays(1));
@@ -170,7 +168,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 		return ClassUtils.isPresent(type, TokenSettingsReader.class.getClassLoader());
 	}
 
-	private static TokenSource kept(String origin, RpcTokenProvider provider, Duration interval) {
+	private static CachedToken kept(String origin, RpcTokenProvider provider, Duration interval) {
 		return new CachedToken(origin, () -> provider.token().map(TokenText::read), interval);
 	}
 
@@ -213,7 +211,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 			.getIfUnique();
 	}
 
-	private TokenSource provider(String bean, String key) {
+	private CachedToken provider(String bean, String key) {
 		List<String> names = List
 			.of(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, RpcTokenProvider.class));
 		if (!names.contains(bean)) {
@@ -224,7 +222,12 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 		return ofProvider("'%s'".formatted(key), () -> this.beans.getBean(bean, RpcTokenProvider.class));
 	}
 
-	private @Nullable TokenSource ofBean(Set<String> named) {
+	private @Nullable CachedToken ofBean(Map<String, ContractSettings> contracts) {
+		List<String> named = contracts.values()
+			.stream()
+			.flatMap((contract) -> Stream.ofNullable(contract.token()))
+			.flatMap((token) -> Stream.ofNullable(token.provider()))
+			.toList();
 		List<String> names = OwnBeans.find(this.beans,
 				(context) -> OwnBeans.declaredNames(context.getBeanNamesForType(RpcTokenProvider.class))
 					.stream()
@@ -238,7 +241,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 						: this.beans.getBean(RpcTokenProvider.class));
 	}
 
-	private TokenSource ofProvider(String origin, Supplier<RpcTokenProvider> lookup) {
+	private CachedToken ofProvider(String origin, Supplier<RpcTokenProvider> lookup) {
 		return ProviderTokens.cache(origin, this.deferred.keep(origin, lookup));
 	}
 

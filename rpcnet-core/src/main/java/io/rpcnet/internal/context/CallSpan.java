@@ -1,4 +1,4 @@
-package io.rpcnet.internal.call;
+package io.rpcnet.internal.context;
 
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.Context;
@@ -55,7 +55,7 @@ public interface CallSpan {
 	 * Does nothing by default.
 	 * @param reason why
 	 */
-	default void repeated(RetryReason reason) {
+	default void repeated(String reason) {
 	}
 
 	/**

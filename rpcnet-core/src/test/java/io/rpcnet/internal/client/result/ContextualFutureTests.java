@@ -1,4 +1,4 @@
-package io.rpcnet.internal.client.context;
+package io.rpcnet.internal.client.result;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.context.CallerResolver;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -30,7 +31,8 @@ class ContextualFutureTests {
 
 	private final Sinks.One<String> response = Sinks.one();
 
-	private final CompletableFuture<String> future = ContextualFuture.of(this.response.asMono(), null);
+	private final CompletableFuture<String> future = ContextualFuture.of(this.response.asMono().toFuture(),
+			CallerResolver.NONE, null, null);
 
 	static Stream<Method> eachStageRunsInTheContextInWhichItWasAttached() {
 		return Stream.of(CompletionStage.class.getMethods()).filter((method) -> method.getParameterCount() > 0);

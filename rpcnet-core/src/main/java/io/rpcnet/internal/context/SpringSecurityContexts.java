@@ -1,4 +1,4 @@
-package io.rpcnet.internal.security;
+package io.rpcnet.internal.context;
 
 import java.util.function.Supplier;
 
@@ -10,6 +10,7 @@ import org.springframework.security.core.context.SecurityContextHolderStrategy;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
+import io.rpcnet.CallIdentity;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 
@@ -42,7 +43,7 @@ public final class SpringSecurityContexts implements CallerContexts {
 	}
 
 	@Override
-	public RpcContext.Scope set(Caller caller, boolean ownsThread) {
+	public RpcContext.Scope set(@Nullable CallIdentity caller, boolean ownsThread) {
 		SecurityContextHolderStrategy common = SecurityContextHolder.getContextHolderStrategy();
 		RpcContext.Scope scope = set(common, caller, ownsThread);
 		if (this.bean == null || this.bean == common) {
@@ -55,7 +56,8 @@ public final class SpringSecurityContexts implements CallerContexts {
 		};
 	}
 
-	private RpcContext.Scope set(SecurityContextHolderStrategy holder, Caller caller, boolean ownsThread) {
+	private RpcContext.Scope set(SecurityContextHolderStrategy holder, @Nullable CallIdentity caller,
+			boolean ownsThread) {
 		if (holder != this.emptied && holder.getClass().getName().equals(GLOBAL)) {
 			// The application has chosen one user for the whole process
 			return () -> {
@@ -80,12 +82,12 @@ public final class SpringSecurityContexts implements CallerContexts {
 		return context;
 	}
 
-	private static @Nullable Authentication authentication(Caller caller) {
-		return (caller.principal() instanceof Authentication known) ? known : null;
+	private static @Nullable Authentication authentication(@Nullable CallIdentity caller) {
+		return (caller != null && caller.principal() instanceof Authentication known) ? known : null;
 	}
 
 	@Override
-	public Context putInto(Context context, Caller caller) {
+	public Context putInto(Context context, @Nullable CallIdentity caller) {
 		Authentication authentication = authentication(caller);
 		SecurityContext security = context(SecurityContextHolder.getContextHolderStrategy(), authentication);
 		// The empty context of an anonymous call replaces the one left on a thread.
@@ -96,7 +98,7 @@ public final class SpringSecurityContexts implements CallerContexts {
 	}
 
 	/** Return whether a new thread inherits the security context of its creator. */
-	public static boolean areInherited() {
+	static boolean areInherited() {
 		return SecurityContextHolder.getContextHolderStrategy().getClass().getName().equals(INHERITABLE);
 	}
 
@@ -105,11 +107,11 @@ public final class SpringSecurityContexts implements CallerContexts {
 
 		private final SecurityContextHolderStrategy holder;
 
-		private final Caller caller;
+		private final @Nullable CallIdentity caller;
 
 		private volatile @Nullable SecurityContext context;
 
-		private DeferredContext(SecurityContextHolderStrategy holder, Caller caller) {
+		private DeferredContext(SecurityContextHolderStrategy holder, @Nullable CallIdentity caller) {
 			this.holder = holder;
 			this.caller = caller;
 		}

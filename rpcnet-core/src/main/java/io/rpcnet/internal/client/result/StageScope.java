@@ -1,4 +1,4 @@
-package io.rpcnet.internal.client.context;
+package io.rpcnet.internal.client.result;
 
 import java.util.List;
 import java.util.Objects;
@@ -8,9 +8,10 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 import org.jspecify.annotations.NullUnmarked;
-import reactor.util.context.Context;
+import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.CallerDoubt;
+import io.rpcnet.internal.context.CallerScope;
 
 /**
  * Decides with which thread-locals a stage of a {@link ContextualFuture} runs. A stage of
@@ -18,11 +19,11 @@ import io.rpcnet.internal.credentials.CallerSource;
  * cached {@code Mono}, for example, passes the result on to other callers.
  *
  * @param attached has the caller who has attached the stage
- * @param advised whether advice completes the future. What the advice has given to its
- * thread then stays, unless it belongs to another caller
+ * @param lost what the code behind an adapter lacks, or null for nothing
+ * @param complete whether the future is complete, so that the stage runs at once
  */
 @NullUnmarked
-record StageScope(CallerScope attached, boolean advised) {
+record StageScope(CallerScope attached, @Nullable CallerDoubt lost, boolean complete) {
 
 	/** The libraries that pass a result on to subscribers with contexts of their own. */
 	private static final List<String> ADAPTERS = List.of("reactor.core.", "kotlinx.coroutines.", "io.reactivex.",
@@ -61,14 +62,10 @@ record StageScope(CallerScope attached, boolean advised) {
 	}
 
 	private <R> R get(boolean adapter, CallerScope.Code<R, RuntimeException> stage) {
-		if (this.advised && !this.attached.threadHasOtherCaller() && (adapter || threadHasCallerOfAdvice())) {
-			return stage.call();
+		if (!adapter) {
+			return this.attached.call(stage);
 		}
-		return (adapter ? CallerScope.NONE : this.attached).call(stage);
-	}
-
-	private static boolean threadHasCallerOfAdvice() {
-		return !CallerScope.isAnyEntered() && !CallerSource.THREAD.resolve(null, Context.empty(), true).isAnonymous();
+		return this.complete ? stage.call() : CallerScope.callAsNobody(this.lost, stage);
 	}
 
 	private static boolean isAdapter(Object stage) {

@@ -1,6 +1,5 @@
-package io.rpcnet.internal.security;
+package io.rpcnet.internal.context;
 
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.context.ContextSnapshot;
@@ -21,7 +20,9 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
+import io.rpcnet.CallIdentity;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.security.Caller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +37,7 @@ class SpringSecurityContextsTests {
 
 	private static final Authentication BOB = new TestingAuthenticationToken("bob", null, "user");
 
-	private final Caller alice = new VerifiedCaller(ALICE, Set.of(), null, null);
+	private final CallIdentity alice = () -> ALICE;
 
 	private SecurityContextHolderStrategy before;
 
@@ -70,7 +71,7 @@ class SpringSecurityContextsTests {
 	@ParameterizedTest
 	@CsvSource({ "MODE_THREADLOCAL,true", "MODE_THREADLOCAL,false", "MODE_INHERITABLETHREADLOCAL,true",
 			"MODE_INHERITABLETHREADLOCAL,false",
-			"io.rpcnet.internal.security.SpringSecurityContextsTests$OwnStrategy,true" })
+			"io.rpcnet.internal.context.SpringSecurityContextsTests$OwnStrategy,true" })
 	void whenACallIsOverThenNothingOfItIsLeft(String strategy, boolean ownsThread) {
 		SecurityContextHolder.setStrategyName(strategy);
 		CallerContexts contexts = contexts();

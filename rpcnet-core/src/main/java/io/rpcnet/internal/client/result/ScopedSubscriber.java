@@ -1,9 +1,7 @@
-package io.rpcnet.internal.client.context;
+package io.rpcnet.internal.client.result;
 
-import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.PassingSubscriber;
 
 /**
@@ -17,8 +15,8 @@ abstract class ScopedSubscriber<T> extends PassingSubscriber<T, T> {
 		super(actual);
 	}
 
-	/** Enter the scope of one signal, or return null if it needs none. */
-	abstract RpcContext.@Nullable Scope enter();
+	/** Pass one signal on. */
+	abstract void emit(Runnable signal);
 
 	@Override
 	public final void onNext(T item) {
@@ -33,13 +31,6 @@ abstract class ScopedSubscriber<T> extends PassingSubscriber<T, T> {
 	@Override
 	public final void onComplete() {
 		emit(actual()::onComplete);
-	}
-
-	@SuppressWarnings("try")
-	private void emit(Runnable signal) {
-		try (RpcContext.Scope scope = enter()) {
-			signal.run();
-		}
 	}
 
 }

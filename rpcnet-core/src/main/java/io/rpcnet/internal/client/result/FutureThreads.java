@@ -1,4 +1,4 @@
-package io.rpcnet.internal.client.context;
+package io.rpcnet.internal.client.result;
 
 import java.util.HashSet;
 import java.util.Set;

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.client.context;
+package io.rpcnet.internal.client.result;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -14,11 +14,15 @@ import java.util.function.Function;
 
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
+import io.rpcnet.CallerDoubt;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.RpcContext;
 import io.rpcnet.internal.call.CallTracer;
-import io.rpcnet.internal.credentials.CallerSource;
+import io.rpcnet.internal.context.CallerResolver;
+import io.rpcnet.internal.context.CallerScope;
+import io.rpcnet.internal.context.ThreadCaller;
 
 /**
  * The future of a typed client. Each stage runs in the context that was current when the
@@ -30,49 +34,51 @@ import io.rpcnet.internal.credentials.CallerSource;
 @NullUnmarked
 public final class ContextualFuture<T> extends CompletableFuture<T> {
 
-	private final @Nullable CallTracer tracer;
+	private final Origin origin;
 
 	private final @Nullable Future<?> call;
-
-	private final boolean advised;
 
 	/** What the last timed wait has used, until another stage is attached. */
 	private volatile @Nullable CompletableFuture<Void> polled;
 
-	private ContextualFuture(@Nullable CallTracer tracer, @Nullable Future<?> call, boolean advised) {
-		this.advised = advised;
-		this.tracer = tracer;
+	private ContextualFuture(Origin origin, @Nullable Future<?> call) {
+		this.origin = origin;
 		this.call = call;
 	}
 
-	/** Make a call, which is cancelled together with the returned future. */
-	public static <T> CompletableFuture<T> of(Mono<T> result, @Nullable CallTracer tracer) {
-		return follow(result.toFuture(), tracer, false);
-	}
-
 	/**
-	 * Adapt the future that advice has returned, and cancel it together with the result.
+	 * Adapt the future of a call or of its advice, and cancel it together with the
+	 * result.
+	 * @param caller the caller of the call, or null if no call needs one
 	 */
-	public static <T> CompletableFuture<T> ofAdvice(CompletableFuture<T> result, @Nullable CallTracer tracer) {
-		return (result instanceof ContextualFuture) ? result : follow(result, tracer, true);
-	}
-
-	private static <T> CompletableFuture<T> follow(CompletableFuture<T> call, @Nullable CallTracer tracer,
-			boolean advised) {
-		ContextualFuture<T> future = new ContextualFuture<>(tracer, call, advised);
+	@SuppressWarnings("try")
+	public static <T> CompletableFuture<T> of(CompletableFuture<T> call, CallerResolver callers,
+			@Nullable CallerSnapshot caller, @Nullable CallTracer tracer) {
+		if (call instanceof ContextualFuture) {
+			return call;
+		}
+		CallerDoubt lost = (caller != null) ? caller.doubt(CallerDoubt.Reason.LOST) : null;
+		ContextualFuture<T> future = new ContextualFuture<>(new Origin(callers, lost, tracer), call);
 		call.whenComplete((value, failure) -> {
-			if (failure != null) {
-				future.completeExceptionally(failure);
-			}
-			else {
-				future.complete(value);
+			// Dependents such as those of allOf() are no stages of this future
+			try (RpcContext.Scope marked = ThreadCaller.complete(future.origin.lost())) {
+				if (failure != null) {
+					future.completeExceptionally(failure);
+				}
+				else {
+					future.complete(value);
+				}
 			}
 		});
 		return future;
 	}
 
 	private StageScope context() {
-		return new StageScope(CallerScope.ofThread(CallerSource.THREAD, null, this.tracer), this.advised);
+		CallerSnapshot caller = this.origin.callers().resolve(null, Context.empty(), null, null, true);
+		CallTracer tracer = this.origin.tracer();
+		CallerDoubt lost = caller.doubt(CallerDoubt.Reason.LOST);
+		return new StageScope(new CallerScope(caller, Context.empty(), (tracer != null) ? tracer.unobserved() : null),
+				(lost != null) ? lost : this.origin.lost(), isDone());
 	}
 
 	/**
@@ -83,7 +89,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	private CompletableFuture<Void> completion() {
 		CompletableFuture<Void> completion = new CompletableFuture<>();
 		// If this future completes meanwhile, attaching a stage also runs its dependents
-		try (RpcContext.Scope hidden = CallerScope.hide()) {
+		try (RpcContext.Scope hidden = CallerScope.hide(this.origin.lost())) {
 			super.whenComplete((value, failure) -> completion.complete(null));
 		}
 		return completion;
@@ -121,8 +127,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@SuppressWarnings("try")
 	public boolean cancel(boolean interrupt) {
 		boolean cancelled;
-		// The dependents of an advised future get the thread that completes it, as it is
-		try (RpcContext.Scope hidden = this.advised ? null : CallerScope.hide()) {
+		try (RpcContext.Scope hidden = CallerScope.hide(this.origin.lost())) {
 			cancelled = super.cancel(interrupt);
 		}
 		if (cancelled && this.call != null) {
@@ -141,7 +146,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	public <U> CompletableFuture<U> newIncompleteFuture() {
 		// A newer stage runs first, and would delay the next waiting thread
 		this.polled = null;
-		return new ContextualFuture<>(this.tracer, null, this.advised);
+		return new ContextualFuture<>(this.origin, null);
 	}
 
 	@Override
@@ -364,6 +369,17 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	public CompletableFuture<T> exceptionallyComposeAsync(Function<Throwable, ? extends CompletionStage<T>> stage,
 			Executor executor) {
 		return super.exceptionallyComposeAsync(context().function(stage), executor);
+	}
+
+	/**
+	 * What a future and its dependents know of their call.
+	 *
+	 * @param callers resolves the callers of stages
+	 * @param lost what code lacks that gets the result without a caller, or null
+	 * @param tracer the tracer, or null
+	 */
+	private record Origin(CallerResolver callers, @Nullable CallerDoubt lost, @Nullable CallTracer tracer) {
+
 	}
 
 }

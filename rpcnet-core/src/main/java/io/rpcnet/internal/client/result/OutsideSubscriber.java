@@ -1,12 +1,12 @@
-package io.rpcnet.internal.client.context;
+package io.rpcnet.internal.client.result;
 
-import java.util.function.Supplier;
+import java.util.concurrent.Executor;
 
 import org.jspecify.annotations.Nullable;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 
-import io.rpcnet.RpcContext;
+import io.rpcnet.internal.context.CallerScope;
 
 /**
  * Leaves a {@link CallerScope} for the results that a publisher emits during its
@@ -16,11 +16,11 @@ import io.rpcnet.RpcContext;
  */
 final class OutsideSubscriber<T> extends ScopedSubscriber<T> {
 
-	private final Supplier<RpcContext.Scope> outside;
+	private final Executor outside;
 
 	private volatile @Nullable Thread subscribing;
 
-	OutsideSubscriber(CoreSubscriber<? super T> actual, Supplier<RpcContext.Scope> outside) {
+	OutsideSubscriber(CoreSubscriber<? super T> actual, Executor outside) {
 		super(actual);
 		this.outside = outside;
 	}
@@ -36,8 +36,13 @@ final class OutsideSubscriber<T> extends ScopedSubscriber<T> {
 	}
 
 	@Override
-	RpcContext.@Nullable Scope enter() {
-		return (this.subscribing == Thread.currentThread()) ? this.outside.get() : null;
+	void emit(Runnable signal) {
+		if (this.subscribing == Thread.currentThread()) {
+			this.outside.execute(signal);
+		}
+		else {
+			signal.run();
+		}
 	}
 
 }

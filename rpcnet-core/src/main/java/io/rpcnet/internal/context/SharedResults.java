@@ -1,0 +1,192 @@
+package io.rpcnet.internal.context;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds hand-offs on the stack: the frames in which one caller's thread runs the
+ * callbacks of whoever waits for a shared result. The search ends at the code that has
+ * given the thread its caller.
+ */
+final class SharedResults {
+
+	/** There is no hand-off, and known code has set up the thread. */
+	static final int OWNED = 0;
+
+	/** There is no hand-off, and it is unknown what has set up the thread. */
+	static final int UNOWNED = -1;
+
+	private static final String REACTOR = "reactor.core.publisher.";
+
+	private static final String JDK = "java.util.concurrent.";
+
+	private static final String SPRING = "org.springframework.";
+
+	private static final String KOTLIN = "kotlinx.coroutines.";
+
+	private static final String SIGNALS = "on(Next|Error|Complete)";
+
+	private static final String ANY = ".*";
+
+	private static final List<Rule> RULES = List.of(new Rule(Role.HAND_OFF, JDK, "CompletableFuture", "postComplete"),
+			new Rule(Role.HAND_OFF, JDK, "CompletableFuture\\$Completion", "run|exec"),
+			new Rule(Role.HAND_OFF, JDK, "ForkJoinPool(\\$WorkQueue)?", "help.*"),
+			new Rule(Role.HAND_OFF, "com.google.common.util.concurrent.", "AbstractFuture", "complete"),
+			new Rule(Role.HAND_OFF, REACTOR, "(MonoCache.*\\$Coordinator|FluxReplay\\$Replay)Subscriber", SIGNALS),
+			new Rule(Role.HAND_OFF, REACTOR, "FluxPublish\\$PublishSubscriber", "drain"),
+			new Rule(Role.HAND_OFF, KOTLIN, "EventLoop", "processUnconfinedEvent"),
+			new Rule(Role.SINK, REACTOR, "Sink.*|Internal.*Sink|.*Processor", "(tryE|e)mit.*"),
+			new Rule(Role.SINK, REACTOR, "SinkManyEmitterProcessor", "drain"),
+			new Rule(Role.SINK, REACTOR, "(Mono|Flux)Create\\$.*Sink", "success|next|error|complete"),
+			new Rule(Role.SINK, KOTLIN, "CancellableContinuation(Impl)?", "dispatchResume|resume.*"),
+			new Rule(Role.PRIVATE_SINK, REACTOR, "Flux(RetryWhen|RepeatWhen|Window).*", ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN, "(reactor|reactive|future)\\..*|EventLoopImplBase\\$Delayed.*", ANY),
+			new Rule(Role.RESTORING, REACTOR, ".*RestoringThreadLocals.*", SIGNALS),
+			new Rule(Role.SUBSCRIBING, REACTOR, "Mono|Flux|BlockingIterable", "subscribeWith|block.*|iterator"),
+			new Rule(Role.OWNER, "io.rpcnet.internal.server.", "[^.]*", ANY),
+			new Rule(Role.OWNER, SPRING + "web.method.support.", "InvocableHandlerMethod", ANY),
+			new Rule(Role.OWNER, SPRING + "security.web.", "FilterChainProxy", ANY),
+			new Rule(Role.SCOPE, "io.rpcnet.internal.context.", "CallerScope", "inside"),
+			new Rule(Role.OUTSIDE_SCOPE, "io.rpcnet.internal.context.", "CallerScope", "outside"),
+			new Rule(Role.TASK, "io.micrometer.context.", "ContextSnapshot", ANY),
+			new Rule(Role.TASK, SPRING + "security.concurrent.", "DelegatingSecurityContext(Runn|Call)able", ANY),
+			new Rule(Role.REACTIVE_CONTROLLER, SPRING + "web.reactive.result.method.", "InvocableHandlerMethod", ANY));
+
+	/**
+	 * One bit for each rule. An own type would keep an undeployed application in memory.
+	 */
+	private static final ClassValue<Integer> rulesOfClass = new ClassValue<>() {
+
+		@Override
+		protected Integer computeValue(Class<?> type) {
+			return IntStream.range(0, RULES.size())
+				.filter((index) -> RULES.get(index).type().matcher(type.getName()).matches())
+				.map((index) -> 1 << index)
+				.sum();
+		}
+
+	};
+
+	private static final StackWalker walker = StackWalker.getInstance(Set.of(StackWalker.Option.RETAIN_CLASS_REFERENCE),
+			32);
+
+	private SharedResults() {
+	}
+
+	/**
+	 * Find the hand-off because of which this thread may work for another caller.
+	 * @return its depth from the bottom of the stack, {@link #OWNED} or {@link #UNOWNED}
+	 */
+	static int handOff() {
+		return walker.walk((frames) -> find(frames.iterator(), false));
+	}
+
+	/**
+	 * Like {@link #handOff}, for a subscriber's context. It counts as the thread only if
+	 * its subscription begins on this stack.
+	 */
+	static int handOffOfSubscription() {
+		return walker.walk((frames) -> find(frames.iterator(), true));
+	}
+
+	/** Return whether any frame of the stack has a role. */
+	static boolean isIn(Role role) {
+		return walker.walk((frames) -> frames.anyMatch((frame) -> roleOf(frame) == role));
+	}
+
+	private static int find(Iterator<StackWalker.StackFrame> frames, boolean ofSubscriber) {
+		boolean restored = ofSubscriber;
+		boolean inSink = false;
+		boolean inTask = false;
+		int scopesLeft = 0;
+		while (frames.hasNext()) {
+			Role role = roleOf(frames.next());
+			if (role == Role.HAND_OFF || (inSink && role != Role.SINK && role != Role.PRIVATE_SINK)) {
+				return restored ? OWNED : depth(frames);
+			}
+			inSink = role == Role.SINK;
+			inTask |= role == Role.TASK;
+			restored = (restored || role == Role.RESTORING) && role != Role.SUBSCRIBING;
+			scopesLeft += (role == Role.OUTSIDE_SCOPE) ? 1 : 0;
+			if (role == Role.OWNER || (role == Role.SCOPE && scopesLeft-- == 0)) {
+				return OWNED;
+			}
+		}
+		return (restored || inTask) ? OWNED : UNOWNED;
+	}
+
+	private static int depth(Iterator<StackWalker.StackFrame> frames) {
+		int depth = 1;
+		for (; frames.hasNext(); frames.next()) {
+			depth++;
+		}
+		return depth;
+	}
+
+	// Reading the name of a method is slow, so the class decides first
+	private static Role roleOf(StackWalker.StackFrame frame) {
+		for (int rules = rulesOfClass.get(frame.getDeclaringClass()); rules != 0; rules &= rules - 1) {
+			Rule rule = RULES.get(Integer.numberOfTrailingZeros(rules));
+			if (rule.method() == null || rule.method().matcher(frame.getMethodName()).matches()) {
+				return rule.role();
+			}
+		}
+		return Role.OTHER;
+	}
+
+	/** What a frame means for the code above it. */
+	enum Role {
+
+		/** Runs the callbacks of any caller. */
+		HAND_OFF,
+
+		/** A hand-off, unless a {@link #PRIVATE_SINK} calls it. */
+		SINK,
+
+		/** Signals a sink that belongs to one subscription or coroutine. */
+		PRIVATE_SINK,
+
+		/** Gives the thread the context of a subscriber. */
+		RESTORING,
+
+		/** Begins a subscription, whose context may be copied from the thread. */
+		SUBSCRIBING,
+
+		/** Has given the thread its caller. */
+		OWNER,
+
+		/** An owner, unless the code has left it through {@link #OUTSIDE_SCOPE}. */
+		SCOPE,
+
+		/** Gives the thread back what it had before a {@link #SCOPE}. */
+		OUTSIDE_SCOPE,
+
+		/**
+		 * Sets the thread-locals that a task had. It does not end the search, because a
+		 * task that runs in a callback keeps those of the thread that it lacked.
+		 */
+		TASK,
+
+		/** Invokes a controller, whose caller is in the Reactor context. */
+		REACTIVE_CONTROLLER,
+
+		/** Means nothing. */
+		OTHER
+
+	}
+
+	private record Rule(Role role, Pattern type, @Nullable Pattern method) {
+
+		Rule(Role role, String prefix, String type, String method) {
+			this(role, Pattern.compile(Pattern.quote(prefix) + "(" + type + ")"),
+					method.equals(ANY) ? null : Pattern.compile(method));
+		}
+
+	}
+
+}

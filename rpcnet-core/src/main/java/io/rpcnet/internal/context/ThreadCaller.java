@@ -1,0 +1,158 @@
+package io.rpcnet.internal.context;
+
+import java.util.Map;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.Context;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.CallIdentity;
+import io.rpcnet.CallerDoubt;
+import io.rpcnet.CallerDoubt.Reason;
+import io.rpcnet.CallerSnapshot;
+import io.rpcnet.CallerSnapshot.Source;
+import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcCallLocal;
+import io.rpcnet.RpcContext;
+import io.rpcnet.ThreadCallers;
+import io.rpcnet.ThreadMark;
+import io.rpcnet.internal.context.SharedResults.Role;
+
+/**
+ * The caller of the current thread, and whether the running code may use it. Registered
+ * as a service for {@link RpcContext}.
+ */
+public final class ThreadCaller implements ThreadCallers {
+
+	/** Whether any application relays tokens, because a context belongs to none. */
+	private static volatile boolean relaying;
+
+	/** What the requests on WebFlux have had so far, or null for nothing. */
+	private static volatile @Nullable CallerDoubt ofRequests;
+
+	/** Record that an application relays tokens. */
+	public static void enableRelay() {
+		relaying = true;
+	}
+
+	private static boolean isTracked() {
+		return relaying || !CallLocalAccessor.isUnused();
+	}
+
+	static void recordRequest(CallerSnapshot request) {
+		CallerDoubt known = ofRequests;
+		CallerDoubt found = request.doubt(Reason.REQUEST);
+		if (found != null && !found.equals(known)) {
+			ofRequests = (known == null) ? found
+					: CallerDoubt.of(Reason.REQUEST, known.token() || found.token(), known.values() || found.values());
+		}
+	}
+
+	/** Return the caller of this thread, whichever code is running. */
+	static CallerSnapshot read() {
+		return combine(RpcContext.current(), SecurityContexts.in(SecurityContexts.ofThread()),
+				CallLocalAccessor.ofThread());
+	}
+
+	/** Return the caller whose thread-locals are in a Reactor context. */
+	static CallerSnapshot read(ContextView entries) {
+		return combine(RpcContext.from(entries), SecurityContexts.in(entries), CallLocalValues.in(entries));
+	}
+
+	// A context does not bring its user to a thread, and propagation not always its
+	// values
+	private static CallerSnapshot combine(@Nullable RpcContext context, @Nullable CallIdentity user,
+			@Nullable CallLocalValues values) {
+		CallerSnapshot named = InternalRpcContext.caller(context);
+		if (named != null) {
+			return named.with(Source.THREAD, named.user(),
+					(values != null && values.belongTo(named)) ? values.byBean() : named.values());
+		}
+		return (user == null && values == null) ? CallerSnapshot.ANONYMOUS
+				: CallerSnapshot.ANONYMOUS.with(Source.THREAD, user, (values != null) ? values.byBean() : Map.of());
+	}
+
+	/**
+	 * Return the caller of the running code.
+	 * @param lost what the code is known to have had, or null
+	 * @param matters selects the doubts that are worth a search of the stack
+	 */
+	static CallerSnapshot find(@Nullable CallerDoubt lost, Predicate<CallerDoubt> matters) {
+		CallerSnapshot found = read();
+		if (!found.isEmpty() || InternalRpcContext.caller(RpcContext.current()) != null) {
+			return verify(found, false, matters);
+		}
+		CallerDoubt doubt = ThreadMark.current().lost();
+		doubt = (doubt != null) ? doubt : (lost != null) ? lost : ofController(matters);
+		return (doubt != null && matters.test(doubt)) ? CallerSnapshot.unknown(doubt) : found;
+	}
+
+	private static @Nullable CallerDoubt ofController(Predicate<CallerDoubt> matters) {
+		CallerDoubt doubt = ofRequests;
+		return (doubt != null && matters.test(doubt) && !ReactorPropagation.isAutomatic()
+				&& ThreadMark.current().caller() == null && SharedResults.isIn(Role.REACTIVE_CONTROLLER)) ? doubt
+						: null;
+	}
+
+	/**
+	 * Return a caller that this thread has, or an unknown one if the running code may
+	 * belong to another.
+	 * @param ofSubscription whether the code has it from its subscriber's context
+	 */
+	static CallerSnapshot verify(CallerSnapshot found, boolean ofSubscription, Predicate<CallerDoubt> matters) {
+		CallerDoubt doubt = (found.doubt() == null) ? found.doubt(Reason.SHARED) : null;
+		if (doubt == null || !matters.test(doubt)) {
+			return found;
+		}
+		int handOff = ofSubscription ? SharedResults.handOffOfSubscription() : SharedResults.handOff();
+		if (handOff > ThreadMark.current().handOff()) {
+			return CallerSnapshot.unknown(doubt);
+		}
+		boolean inherited = handOff == SharedResults.UNOWNED && doubt.token()
+				&& SecurityContexts.mayBeInherited(found.user())
+				&& InternalRpcContext.caller(RpcContext.current()) == null;
+		return inherited ? CallerSnapshot.unknown(new CallerDoubt(Reason.INHERITED, true, doubt.values())) : found;
+	}
+
+	@Override
+	public CallerSnapshot capture() {
+		CallerSnapshot found = find(null, (doubt) -> isTracked());
+		ContextView trace = (found.doubt() == null) ? ThreadLocals.observation(Context.empty()) : Context.empty();
+		CallerSnapshot named = InternalRpcContext.caller(RpcContext.current());
+		return new CallerSnapshot(Source.CAPTURED, found.call(), found.user(), found.values(),
+				(named != null && named.source() == Source.CAPTURED && trace.isEmpty()) ? found.entries() : trace,
+				found.doubt(), null);
+	}
+
+	@Override
+	public RpcContext.Scope assign(CallerSnapshot caller) {
+		CallLocalValues values = CallLocalAccessor.ofThread();
+		boolean sets = !CallLocalAccessor.isUnused() && (values == null || !values.belongTo(caller));
+		RpcContext.Scope set = sets ? ThreadLocals.add(Context.of(RpcCallLocal.class, CallLocalValues.of(caller)))
+				: null;
+		return CallerScope.nest(set, claim(null));
+	}
+
+	/**
+	 * Declare that the running code has given this thread its caller. A scope that has no
+	 * frame on the stack needs this.
+	 * @param scoped the caller of a {@link CallerScope}, or null
+	 * @return the scope, to be closed on the same thread
+	 */
+	public static RpcContext.Scope claim(@Nullable CallerSnapshot scoped) {
+		int handOff = isTracked() ? Math.max(SharedResults.OWNED, SharedResults.handOff()) : SharedResults.OWNED;
+		return new ThreadMark(scoped, (scoped != null) ? scoped.doubt() : null, handOff).set();
+	}
+
+	/**
+	 * Record that this thread delivers a result to code that had a caller.
+	 * @param lost what a call of that code lacks, or null for nothing
+	 * @return the scope, to be closed on the same thread; null if nothing has changed
+	 */
+	public static RpcContext.@Nullable Scope complete(@Nullable CallerDoubt lost) {
+		ThreadMark mark = (lost != null) ? ThreadMark.current() : null;
+		return (mark != null) ? new ThreadMark(mark.caller(), lost, mark.handOff()).set() : null;
+	}
+
+}
