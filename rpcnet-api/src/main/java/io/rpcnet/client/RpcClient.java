@@ -32,9 +32,14 @@ import org.springframework.beans.factory.annotation.Value;
  * <p>
  * Proxy-based annotations of the contract, such as {@code @Cacheable},
  * {@code @Retryable}, {@code @Validated} and {@code @Observed}, work on every injected
- * client. Tags are not part of a cache key. The annotations have no effect on
- * {@link RpcBroadcast} calls, or on a client from {@link RpcClientFactory} unless a
- * {@code @Bean} method returns it.
+ * client. The annotations have no effect on {@link RpcBroadcast} calls, or on a client
+ * from {@link RpcClientFactory} unless a {@code @Bean} method returns it.
+ * <p>
+ * A call skips {@code @Cacheable}, and its {@code @CachePut} evicts the key, if the
+ * client relays tokens or sends {@code RpcCallLocal} values, if the call has tags, or if
+ * its default key contains an {@code RpcContext}. {@code @CacheEvict} always applies. The
+ * result of an {@link RpcFallback} is never cached, nor are those of concurrent calls to
+ * the same method.
  *
  * @since 0.1.0
  */

@@ -29,8 +29,7 @@ package io.rpcnet.client;
  * <p>
  * A fallback has the user, the call-local values, the trace and any deadline of the
  * {@linkplain RelayFrom caller} of the failed call. It may block only for a blocking or
- * future method. The caller receives any exception that it throws, and {@code @Cacheable}
- * on the contract also caches its results.
+ * future method. The caller receives any exception that it throws.
  *
  * @param <T> the contract
  * @since 0.1.0

@@ -155,7 +155,7 @@ public final class RpcClientAutoConfiguration {
 				interceptors.orderedStream().toList(), CallObservers.monitor(accessLog, environment, monitors),
 				CallObservers.tracer(tracers), runtime.tokens().get(), regions.getIfAvailable(),
 				(contract) -> FallbackBeans.find(contract, beans, fallbacks), StartupWarnings.of(warnings));
-		beans.addBeanPostProcessor(new AdvisedClients(StartupWarnings.of(warnings)));
+		beans.addBeanPostProcessor(new AdvisedClients(beans));
 		Readiness readiness = new Readiness(factory,
 				new RelayCheck(routes, application instanceof ReactiveWebApplicationContext));
 		application.addApplicationListener(readiness);

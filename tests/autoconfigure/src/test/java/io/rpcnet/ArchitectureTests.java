@@ -118,6 +118,9 @@ class ArchitectureTests {
 			ServiceSearch: looks for a service while beans are registered
 			ServiceTypes: finds the class behind a scoped proxy
 			# Typed clients
+			AdvisedClients: passes the beans to ClientCacheAdvice
+			ClientCacheAdvice: passes the beans to ClientCacheAspect
+			ClientCacheAspect: finds the beans that cache annotations name
 			ClientDefinitions: registers client beans
 			CollectionCandidates: keeps client beans out of injected collections
 			CompetingBeans: finds the other beans with the type of a contract

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.client;
 
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -22,15 +24,16 @@ import io.rpcnet.internal.wire.RemoteMessages;
  *
  * @param bean supplies the fallback on use, because it may depend on clients
  * @param warnings logs the failures that the fallback hides
+ * @param counts how often the fallback has responded, by route
  */
-public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings) {
+public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warnings, Map<String, Long> counts) {
 
 	private static final String[] REJECTIONS = { "io.github.resilience4j.*.CallNotPermittedException",
 			"io.github.resilience4j.*.BulkheadFullException", "io.github.resilience4j.*.RequestNotPermitted",
 			"com.alibaba.csp.sentinel.slots.*Exception" };
 
 	public ClientFallback(Supplier<RpcFallback<?>> bean) {
-		this(bean, new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)));
+		this(bean, new WarningThrottle(LoggerFactory.getLogger(RpcFallback.class)), new ConcurrentHashMap<>());
 	}
 
 	/** Return why a failure causes a fallback, for metrics, or null if it causes none. */
@@ -63,9 +66,15 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 				|| RemoteMessages.exceedsServerPayloadLimit(failure);
 	}
 
+	/** Return how often the fallback has responded to calls of a method. */
+	public long count(ClientMethod method) {
+		return this.counts.getOrDefault(method.contractMethod().route(), 0L);
+	}
+
 	/** Record a failure, and return the object that responds instead. */
 	Object create(ClientMethod method, Throwable failure) {
 		RpcFallback<?> fallback = lookUp(failure);
+		this.counts.merge(method.contractMethod().route(), 1L, Long::sum);
 		this.warnings.warn("The fallback of '{}' responds after {}", method.contractMethod().route(),
 				failure.toString());
 		method.monitor().fellBack(String.valueOf(reason(failure)));

@@ -352,12 +352,10 @@ public enum StartupWarning {
 	RULES_NOT_ENFORCED,
 
 	/**
-	 * The default key of {@code @Cacheable} can share results between users, or between
-	 * clients with different tags. The warning also appears if {@code sync} is enabled,
-	 * which hides the Reactor context from a handler.
+	 * Error: the default cache key of a handler contains its {@code RpcContext} or
+	 * {@code Principal}, so users can share an entry, or the cache keeps growing.
 	 * <p>
-	 * Fix: Set a {@code key}, or remove {@code sync}. For clients with tags, move the
-	 * annotation to the calling methods or to the service class.
+	 * Fix: Set a {@code key}, with the user's name if results depend on the user.
 	 */
 	SHARED_CACHE,
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientMethod;
 
 /**
@@ -21,5 +22,8 @@ public interface ClientHandler extends InvocationHandler {
 
 	/** Return what a method of the proxy calls, or null if it makes no RPC call. */
 	@Nullable ClientMethod find(Method method);
+
+	/** Return the fallback of a method of the proxy, or null if it has none. */
+	@Nullable ClientFallback fallback(Method method);
 
 }

@@ -318,6 +318,11 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		}
 
 		@Override
+		public @Nullable ClientFallback fallback(Method method) {
+			return this.fallback;
+		}
+
+		@Override
 		public @Nullable Object invoke(Object proxy, Method method, @Nullable Object @Nullable [] arguments)
 				throws Throwable {
 			@Nullable Object[] given = (arguments != null) ? arguments : NO_ARGUMENTS;

@@ -4,45 +4,41 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import org.aopalliance.aop.Advice;
 import org.springframework.aop.Advisor;
+import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.support.DefaultPointcutAdvisor;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheInterceptor;
 
-import io.rpcnet.internal.client.ClientMethod;
-import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.export.CallerCacheKeys;
-import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
  * Adds {@link CallerAdvice} and {@link ThreadCallerAdvice} to typed clients that have
- * other advice, and checks their cache keys. Must follow the post-processors that add
- * advice.
+ * other advice, and wraps their cache advice in {@link ClientCacheAdvice}. Must follow
+ * the post-processors that add advice.
+ *
+ * @param beans contains the beans that cache annotations name
  */
-public record AdvisedClients(StartupWarnings warnings) implements BeanPostProcessor {
+public record AdvisedClients(BeanFactory beans) implements BeanPostProcessor {
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		List<Advice> advice = new ArrayList<>();
+		List<Advised> proxies = new ArrayList<>();
 		Object target = bean;
 		while (target instanceof Advised proxy) {
-			Stream.of(proxy.getAdvisors()).map(Advisor::getAdvice).forEach(advice::add);
+			proxies.add(proxy);
 			target = AopProxyUtils.getSingletonTarget(target);
 		}
 		ClientHandler client = (target != null) ? ClientHandler.of(target) : null;
 		if (target == null || client == null || !(bean instanceof Advised proxy)
-				|| advice.stream().anyMatch(CallerAdvice.class::isInstance)) {
+				|| proxies.stream().anyMatch(AdvisedClients::hasCallerAdvice)) {
 			return bean;
 		}
-		Object unadvised = target;
-		for (Advice each : advice) {
-			if (each instanceof CacheAspectSupport caching) {
-				this.warnings
-					.run(() -> CallerCacheKeys.checkClient(methods(unadvised, client), unadvised.getClass(), caching));
-			}
+		for (Advised each : proxies) {
+			wrapCacheAdvice(each, client, target.getClass());
 		}
 		// Without the advice, a retry that loses its caller logs a warning
 		if (!proxy.isFrozen()) {
@@ -52,12 +48,18 @@ public record AdvisedClients(StartupWarnings warnings) implements BeanPostProces
 		return bean;
 	}
 
-	private static List<ContractMethod> methods(Object target, ClientHandler client) {
-		return Stream.of(target.getClass().getInterfaces())
-			.flatMap((type) -> Stream.of(type.getMethods()))
-			.flatMap((method) -> Stream.ofNullable(client.find(method)))
-			.map(ClientMethod::contractMethod)
-			.toList();
+	private static boolean hasCallerAdvice(Advised proxy) {
+		return Stream.of(proxy.getAdvisors()).map(Advisor::getAdvice).anyMatch(CallerAdvice.class::isInstance);
+	}
+
+	private void wrapCacheAdvice(Advised proxy, ClientHandler client, Class<?> type) {
+		for (Advisor advisor : proxy.getAdvisors()) {
+			if (!proxy.isFrozen() && advisor instanceof PointcutAdvisor selective
+					&& advisor.getAdvice() instanceof CacheInterceptor shared) {
+				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(selective.getPointcut(),
+						new ClientCacheAdvice(shared, client, type, this.beans)));
+			}
+		}
 	}
 
 }

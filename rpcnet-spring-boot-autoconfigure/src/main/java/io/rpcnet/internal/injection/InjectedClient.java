@@ -59,7 +59,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFacto
 		Object client = bean ? this.beans.getBean(name) : create(contract, tags);
 		// Post-processing has created a second spy, but the test stubs that of the bean
 		boolean spied = registered && isMock(client);
-		return spied ? this.beans.getBean(name) : this.taggedClients.checkCaching(client, contract, tags);
+		return spied ? this.beans.getBean(name) : client;
 	}
 
 	static boolean isMock(Object bean) {

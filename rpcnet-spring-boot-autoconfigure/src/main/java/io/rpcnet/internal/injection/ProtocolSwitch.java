@@ -20,6 +20,7 @@ import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.client.RpcClientProperties.Protocol;
+import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.DefaultMethods;
@@ -129,6 +130,13 @@ final class ProtocolSwitch implements BeanPostProcessor {
 			Target target = method.isDefault() ? null : this.targets.get(method);
 			ClientHandler client = (target != null) ? ClientHandler.of(target.client()) : null;
 			return (target != null && client != null) ? client.find(target.method()) : null;
+		}
+
+		@Override
+		public @Nullable ClientFallback fallback(Method method) {
+			Target target = this.targets.get(method);
+			ClientHandler client = (target != null) ? ClientHandler.of(target.client()) : null;
+			return (client != null) ? client.fallback(method) : null;
 		}
 
 		@Override

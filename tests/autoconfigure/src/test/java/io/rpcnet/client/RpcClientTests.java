@@ -22,9 +22,12 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.SimpleKey;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -115,8 +118,10 @@ class RpcClientTests {
 	void adviceAppliesToAClientWithTags() {
 		this.contextRunner.withUserConfiguration(Caching.class).run((context) -> {
 			Stock tagged = context.getBean(Caching.class).tagged.getObject();
+			Cache counts = context.getBean(CacheManager.class).getCache("counts");
+			counts.put(SimpleKey.EMPTY, 1);
 			tagged.count();
-			tagged.count();
+			assertThat(counts.get(SimpleKey.EMPTY)).isNull();
 			assertThat(this.calls).singleElement().extracting(RpcContext::tags).isEqualTo(Map.of("zone", "a"));
 			assertThat(context.getBean(Caching.class).tagged.getObject()).isSameAs(tagged);
 		});
@@ -127,17 +132,6 @@ class RpcClientTests {
 	void whenFieldIsStaticThenWarns(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(ByStaticField.class, ByField.class)
 			.run((context) -> assertThat(output).containsOnlyOnce("injects nothing").contains("ByStaticField.greeter"));
-	}
-
-	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void whenClientsWithDifferentTagsShareACacheThenWarns(CapturedOutput output) {
-		this.contextRunner.withUserConfiguration(Caching.class, ByField.class, ByOwnAnnotation.class).run((context) -> {
-			context.getBean(Caching.class).tagged.getObject();
-			assertThat(output).doesNotContain("share cached results");
-			context.getBean(Caching.class).untagged.getObject();
-			assertThat(output).containsOnlyOnce("share cached results").contains("{zone=a}");
-		});
 	}
 
 	@Test
@@ -247,7 +241,7 @@ class RpcClientTests {
 
 	interface Stock {
 
-		@Cacheable("counts")
+		@CacheEvict("counts")
 		Optional<Integer> count();
 
 	}
@@ -422,9 +416,6 @@ class RpcClientTests {
 
 		@RpcClient(tags = "zone=a")
 		private ObjectProvider<Stock> tagged;
-
-		@RpcClient
-		private ObjectProvider<Stock> untagged;
 
 	}
 

@@ -16,11 +16,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.annotation.Cacheable;
-import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
@@ -42,8 +37,7 @@ import io.rpcnet.client.RpcClientFactory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for the warnings about caches, call-local values and handlers that confuse
- * callers.
+ * Tests for the warnings about call-local values and handlers that confuse callers.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CallerWarningsTests {
@@ -60,21 +54,9 @@ class CallerWarningsTests {
 		.properties("rpcnet.client.wait-for-worker=1m", "rpcnet.client.timeout=1m", "rpcnet.client.token.relay=true",
 				"rpcnet.security.default-rule=permit");
 
-	@ParameterizedTest
-	@ValueSource(classes = { Client.class, Service.class })
-	void defaultCacheKeyWithTheCallerIsReportedOnBothSides(Class<?> side, CapturedOutput output) {
-		this.nodes.start(Caching.class, (builder) -> builder.sources(side));
-		assertThat(output).containsOnlyOnce("cache key of 'caller.Profiles.mine'")
-			.containsOnlyOnce("cache key of 'caller.Profiles.price'")
-			.doesNotContain("cache key of 'caller.Profiles.name'");
-		assertThat(output.toString().contains("hides the Reactor context from 'caller.Profiles.photo'"))
-			.isEqualTo(side == Client.class);
-	}
-
 	@Test
 	void callLocalThatReplacesTheAuthenticationIsReportedOnce(CapturedOutput output) {
-		Profiles profiles = this.nodes
-			.start(Caching.class, (builder) -> builder.sources(Service.class, ClaimedUser.class))
+		Profiles profiles = this.nodes.start(Service.class, (builder) -> builder.sources(ClaimedUser.class))
 			.getBean(RpcClientFactory.class)
 			.create(Profiles.class);
 		profiles.name("tea", null);
@@ -166,59 +148,17 @@ class CallerWarningsTests {
 	@RpcContract(name = "caller.Profiles")
 	interface Profiles {
 
-		@Cacheable("profiles")
-		String mine(Principal caller);
-
-		@Cacheable("prices")
-		int price(String article, RpcContext context);
-
-		@Cacheable(cacheNames = "names", key = "#p0")
 		String name(String article, RpcContext context);
-
-		@Cacheable(cacheNames = "photos", sync = true)
-		Mono<String> photo(String article);
-
-	}
-
-	@EnableCaching
-	@EnableAutoConfiguration
-	static class Caching {
-
-		@Bean
-		CacheManager caches() {
-			return new ConcurrentMapCacheManager();
-		}
-
-	}
-
-	static class Client {
-
-		@RpcClient
-		Profiles profiles;
 
 	}
 
 	@RpcService
+	@EnableAutoConfiguration
 	static class Service implements Profiles {
-
-		@Override
-		public String mine(Principal caller) {
-			return caller.getName();
-		}
-
-		@Override
-		public int price(String article, RpcContext context) {
-			return 1;
-		}
 
 		@Override
 		public String name(String article, RpcContext context) {
 			return article;
-		}
-
-		@Override
-		public Mono<String> photo(String article) {
-			return Mono.just(article);
 		}
 
 	}
