@@ -6,7 +6,7 @@ import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.context.CallerResolver;
+import io.rpcnet.internal.context.RequestCaller;
 
 /**
  * Gives outgoing calls the caller of a request on WebFlux. Runs last, after the filters
@@ -18,7 +18,7 @@ record RequestCallerFilter(boolean needed) implements WebFilter, Ordered {
 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
-		return this.needed ? chain.filter(exchange).contextWrite(CallerResolver::markRequest) : chain.filter(exchange);
+		return this.needed ? RequestCaller.addTo(chain.filter(exchange)) : chain.filter(exchange);
 	}
 
 	@Override

@@ -34,24 +34,6 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 	/** For an application that relays no tokens, and sends no values. */
 	public static final CallerResolver NONE = new CallerResolver(null, false, false, null);
 
-	/**
-	 * Add the caller that the filters of a WebFlux request have written to its context.
-	 */
-	@SuppressWarnings("try")
-	public static Context markRequest(Context request) {
-		CallerSnapshot found;
-		// The thread may have served another request, whose result this one has awaited
-		try (RpcContext.Scope scope = ThreadLocals.only(request)) {
-			found = ThreadCaller.read();
-		}
-		CallerSnapshot caller = new CallerSnapshot(Source.REQUEST, null,
-				found.isEmpty() ? SecurityContexts.in(request) : found.user(), found.values(),
-				ThreadLocals.observation(request), null, null);
-		ThreadCaller.recordRequest(caller);
-		// If entries are copied from the thread of another request, this one changes too
-		return InternalRpcContext.writeCaller(caller, request.put(RpcCallLocal.class, CallLocalValues.of(caller)));
-	}
-
 	/** Return the values that the filters of a request have set, on either web stack. */
 	public static Map<RpcCallLocal<?>, Object> requestValues(ContextView reactor) {
 		return CallLocalValues.byBean(reactor);

@@ -33,6 +33,8 @@ final class SharedResults {
 
 	private static final String ANY = ".*";
 
+	private static final Set<String> DEMAND = Set.of("request", "drainParent");
+
 	private static final List<Rule> RULES = List.of(new Rule(Role.HAND_OFF, JDK, "CompletableFuture", "postComplete"),
 			new Rule(Role.HAND_OFF, JDK, "CompletableFuture\\$Completion", "run|exec"),
 			new Rule(Role.HAND_OFF, JDK, "ForkJoinPool(\\$WorkQueue)?", "help.*"),
@@ -44,13 +46,16 @@ final class SharedResults {
 			new Rule(Role.SINK, REACTOR, "SinkManyEmitterProcessor", "drain"),
 			new Rule(Role.SINK, REACTOR, "(Mono|Flux)Create\\$.*Sink", "success|next|error|complete"),
 			new Rule(Role.SINK, KOTLIN, "CancellableContinuation(Impl)?", "dispatchResume|resume.*"),
+			new Rule(Role.SINK, KOTLIN, "channels\\..*", ANY),
 			new Rule(Role.PRIVATE_SINK, REACTOR, "Flux(RetryWhen|RepeatWhen|Window).*", ANY),
-			new Rule(Role.PRIVATE_SINK, KOTLIN, "(reactor|reactive|future)\\..*|EventLoopImplBase\\$Delayed.*", ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN,
+					"(reactor|reactive|future|flow\\.internal)\\..*|EventLoopImplBase\\$Delayed.*", ANY),
 			new Rule(Role.RESTORING, REACTOR, ".*RestoringThreadLocals.*", SIGNALS),
 			new Rule(Role.SUBSCRIBING, REACTOR, "Mono|Flux|BlockingIterable", "subscribeWith|block.*|iterator"),
 			new Rule(Role.OWNER, "io.rpcnet.internal.server.", "[^.]*", ANY),
 			new Rule(Role.OWNER, SPRING + "web.method.support.", "InvocableHandlerMethod", ANY),
 			new Rule(Role.OWNER, SPRING + "security.web.", "FilterChainProxy", ANY),
+			new Rule(Role.OWNER, "io.rpcnet.internal.context.", "RequestCaller", "subscribe"),
 			new Rule(Role.SCOPE, "io.rpcnet.internal.context.", "CallerScope", "inside"),
 			new Rule(Role.OUTSIDE_SCOPE, "io.rpcnet.internal.context.", "CallerScope", "outside"),
 			new Rule(Role.TASK, "io.micrometer.context.", "ContextSnapshot", ANY),
@@ -105,7 +110,11 @@ final class SharedResults {
 		boolean inTask = false;
 		int scopesLeft = 0;
 		while (frames.hasNext()) {
-			Role role = roleOf(frames.next());
+			StackWalker.StackFrame frame = frames.next();
+			Role role = roleOf(frame);
+			if (inSink && isDemand(frame)) {
+				continue;
+			}
 			if (role == Role.HAND_OFF || (inSink && role != Role.SINK && role != Role.PRIVATE_SINK)) {
 				return restored ? OWNED : depth(frames);
 			}
@@ -113,11 +122,17 @@ final class SharedResults {
 			inTask |= role == Role.TASK;
 			restored = (restored || role == Role.RESTORING) && role != Role.SUBSCRIBING;
 			scopesLeft += (role == Role.OUTSIDE_SCOPE) ? 1 : 0;
-			if (role == Role.OWNER || (role == Role.SCOPE && scopesLeft-- == 0)) {
+			if (role == Role.OWNER || (role == Role.SCOPE && scopesLeft-- == 0)
+					|| (role == Role.REACTIVE_CONTROLLER && ReactorPropagation.isAutomatic())) {
 				return OWNED;
 			}
 		}
 		return (restored || inTask) ? OWNED : UNOWNED;
+	}
+
+	// A sink also emits when it is asked to, so the code that asks counts as its caller
+	private static boolean isDemand(StackWalker.StackFrame frame) {
+		return frame.getClassName().startsWith(REACTOR) && DEMAND.contains(frame.getMethodName());
 	}
 
 	private static int depth(Iterator<StackWalker.StackFrame> frames) {
@@ -172,7 +187,7 @@ final class SharedResults {
 		 */
 		TASK,
 
-		/** Invokes a controller, whose caller is in the Reactor context. */
+		/** Invokes a controller on WebFlux: an owner with automatic propagation. */
 		REACTIVE_CONTROLLER,
 
 		/** Means nothing. */

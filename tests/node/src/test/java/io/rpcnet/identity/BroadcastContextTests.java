@@ -123,7 +123,7 @@ class BroadcastContextTests {
 		CompletableFuture<String> next = shared.then(this.caller.getBean(Users.class).mono(null)).toFuture();
 		joinWorker();
 		assertThat(shared.block(SOON)).isEqualTo("token=ada value=ada");
-		assertThat(next).succeedsWithin(SOON).isEqualTo("token=null value=null");
+		assertThat(next).failsWithin(SOON).withThrowableThat().withMessageContaining("has lost its caller");
 	}
 
 	@ParameterizedTest

@@ -30,6 +30,7 @@ import org.springframework.security.oauth2.server.resource.authentication.Reacti
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 
@@ -157,6 +158,18 @@ class ExplicitRelayTests {
 
 	@Test
 	@Tag("slow")
+	void onWebFluxCachesOfARequestAreNotShared() {
+		try (ConfigurableApplicationContext front = startOnWebFlux("--spring.reactor.context-propagation=auto",
+				"--rpcnet.client.contracts[identity.ExplicitBank].token.relay-from=thread")) {
+			for (String path : List.of("/future", "/session", "/operator")) {
+				assertThat(Requests.post(front, path, "{}", "Authorization", "Bearer " + ADA).body()).as(path)
+					.isEqualTo("ada ada");
+			}
+		}
+	}
+
+	@Test
+	@Tag("slow")
 	void onWebFluxStartupWarnsOfFutureMethodsWithoutReactiveHandlers(CapturedOutput output) {
 		nodes
 			.start(ReactiveCaller.class, (builder) -> builder.web(WebApplicationType.REACTIVE), "--server.port=0",
@@ -236,6 +249,16 @@ class ExplicitRelayTests {
 				.exceptionally((failure) -> failure.getClass().getSimpleName());
 			return Mono.fromFuture(this.bank.charge(null, RpcContext.capture())
 				.thenCombine(forgotten, (first, second) -> first + " " + second));
+		}
+
+		@PostMapping("/session")
+		Mono<String> session(WebSession session) {
+			return future();
+		}
+
+		@PostMapping("/operator")
+		Mono<String> operator() {
+			return Mono.defer(this::future);
 		}
 
 		@Bean
