@@ -224,7 +224,7 @@ public final class RpcContext {
 	 */
 	public static @Nullable RpcContext handled(ContextView context) {
 		RpcContext handled = handled(from(context));
-		CallerSnapshot written = (handled == null) ? written(context) : null;
+		CallerSnapshot written = (handled != null) ? null : written(context);
 		return (written != null) ? written.call() : handled;
 	}
 

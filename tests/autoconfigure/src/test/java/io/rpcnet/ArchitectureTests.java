@@ -41,6 +41,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.Condition;
+import reactor.core.publisher.Hooks;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.internal.cli.json.Json;
@@ -233,6 +234,16 @@ class ArchitectureTests {
 	@Test
 	void everyPackageOutsideOfTheApiAndTheWiringHasItsLayer() {
 		assertThat(layeredPackages()).containsExactlyInAnyOrderElementsOf(layers().keySet());
+	}
+
+	@Test
+	void oneClassAsksWhetherReactorPropagatesContext() {
+		ArchRuleDefinition.noClasses()
+			.that()
+			.doNotHaveSimpleName("ReactorPropagation")
+			.should()
+			.callMethod(Hooks.class, "isAutomaticContextPropagationEnabled")
+			.check(classes);
 	}
 
 	@Test

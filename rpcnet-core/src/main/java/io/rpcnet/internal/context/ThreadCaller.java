@@ -44,8 +44,9 @@ public final class ThreadCaller implements ThreadCallers {
 		CallerDoubt known = ofRequests;
 		CallerDoubt found = request.doubt(Reason.REQUEST);
 		if (found != null && !found.equals(known)) {
-			ofRequests = (known == null) ? found
-					: CallerDoubt.of(Reason.REQUEST, known.token() || found.token(), known.values() || found.values());
+			ofRequests = (known != null)
+					? CallerDoubt.of(Reason.REQUEST, known.token() || found.token(), known.values() || found.values())
+					: found;
 		}
 	}
 

@@ -15,7 +15,6 @@ import com.google.common.util.concurrent.SettableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
-import org.reactivestreams.Subscription;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.security.concurrent.DelegatingSecurityContextRunnable;
 import reactor.core.publisher.Flux;
@@ -24,6 +23,7 @@ import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.publisher.TestPublisher;
+import reactor.test.subscriber.TestSubscriber;
 import reactor.util.context.Context;
 import reactor.util.retry.Retry;
 
@@ -33,8 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link SharedResults}. They fail if a library renames a frame that it looks
- * for. Those of the web stacks and of Kotlin are in {@code CallerTableTests} and
- * {@code CoroutineCallerTests}.
+ * for. Those of the web stacks and of Kotlin are in {@code CallerTableTests},
+ * {@code ExplicitRelayTests}, {@code TokenRelayTests} and {@code CoroutineCallerTests}.
  */
 class SharedResultsTests {
 
@@ -72,10 +72,10 @@ class SharedResultsTests {
 	@Test
 	void demandOfAnotherSubscriberOfAMulticastSinkIsAHandOff() {
 		Sinks.Many<Integer> many = Sinks.many().multicast().onBackpressureBuffer();
-		List<Subscription> slow = new ArrayList<>();
-		many.asFlux().subscribe(null, null, null, slow::add);
+		TestSubscriber<Integer> slow = TestSubscriber.builder().initialRequest(0).build();
+		many.asFlux().subscribe(slow);
 		many.tryEmitNext(1);
-		assertThat(isShared(many.asFlux(), () -> slow.get(0).request(1))).isTrue();
+		assertThat(isShared(many.asFlux(), () -> slow.request(1))).isTrue();
 	}
 
 	@Test

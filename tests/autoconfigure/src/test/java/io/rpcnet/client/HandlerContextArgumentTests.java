@@ -17,8 +17,9 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
+import reactor.test.subscriber.TestSubscriber;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcCallLocal;
@@ -26,18 +27,19 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
+import io.rpcnet.Timeouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.awaitility.Awaitility.await;
 
 /**
- * Tests the warnings for a handler that passes its own {@link RpcContext} to a call.
+ * Tests what a call inherits from a handler that passes its own {@link RpcContext}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class HandlerContextArgumentTests {
 
-	private static final String OTHER_CALLER = "is called with the RpcContext of one call";
-
-	private static final String REPLACED = "whose deadline replaces the shorter timeout";
+	private static final long MINUTE = Duration.ofMinutes(1).toMillis();
 
 	private static final String HIDDEN = "the deadline that was set with makeCurrent() does not apply";
 
@@ -57,47 +59,52 @@ class HandlerContextArgumentTests {
 	}
 
 	@Test
-	void onAThreadWithoutTheCallItIsReportedOnce(CapturedOutput output) {
-		handle((desk, context) -> {
-			onOtherThread(context, desk::remaining);
-			return onOtherThread(context, desk::remaining);
-		});
-		assertThat(output).containsOnlyOnce("'argument.Desk.remaining' " + OTHER_CALLER);
+	void deadlineIsInheritedOnAThreadWithoutTheCall() {
+		assertThat(List.of(handle((desk, context) -> onOtherThread(context, desk::remaining)),
+				handle((desk, context) -> onOtherThread(context, (given) -> desk.remainingLater(given).block()))))
+			.allMatch((remaining) -> remaining <= 60 * MINUTE);
 	}
 
 	@Test
-	void forASubscriberWithoutTheCallItIsReported(CapturedOutput output) {
-		handle((desk, context) -> onOtherThread(context, (given) -> desk.remainingLater(given).block()));
-		assertThat(output).containsOnlyOnce("'argument.Desk.remainingLater' " + OTHER_CALLER);
+	void inheritedDeadlineOnlyShortensATimeout() {
+		assertThat(List.of(handle((desk, context) -> desk.withinAMinute(context)),
+				handle((desk, context) -> desk.withinAMinute(RpcContext.capture())),
+				handle((desk, context) -> desk.withinAMinute(context.mutate().affinity("ada").build()))))
+			.allMatch((remaining) -> remaining <= MINUTE);
+		assertThat(handle((desk, context) -> desk.withinADay(context))).isBetween(MINUTE, 60 * MINUTE);
 	}
 
 	@Test
-	void whereTheCallIsKnownItIsNotReported(CapturedOutput output) {
-		handle((desk, context) -> desk.remaining(context) + desk.remaining(context.mutate().affinity("ada").build())
-				+ onOtherThread(RpcContext.capture(), desk::remaining)
-				+ desk.remainingLater(context)
-					.subscribeOn(Schedulers.boundedElastic())
-					.contextWrite(context::putInto)
-					.block());
-		assertThat(output).doesNotContain(OTHER_CALLER, REPLACED);
+	void deadlineThatTheHandlerHasChosenReplacesATimeout() {
+		assertThat(handle(
+				(desk, context) -> desk.withinAMinute(context.mutate().deadlineAfter(Duration.ofMinutes(5)).build())))
+			.isBetween(MINUTE, 5 * MINUTE);
 	}
 
 	@Test
-	void deadlineThatReplacesAShorterTimeoutIsReportedOnce(CapturedOutput output) {
-		long minute = Duration.ofMinutes(1).toMillis();
-		assertThat(handle((desk, context) -> desk.withinAMinute(RpcContext.capture()))).isLessThanOrEqualTo(minute);
-		handle((desk, context) -> desk.withinAMinute(context.mutate().deadlineAfter(Duration.ofMinutes(2)).build())
-				+ desk.withinADay(context));
-		assertThat(output).doesNotContain(REPLACED);
-		assertThat(handle((desk, context) -> Math.min(desk.withinAMinute(context), desk.withinAMinute(context))))
-			.isGreaterThan(minute);
-		assertThat(output).containsOnlyOnce(REPLACED);
+	void subscriptionWithoutATimeoutOutlivesTheHandlerThatHasStartedIt() {
+		TestSubscriber<Long> follower = TestSubscriber.create();
+		this.service.handler = (context) -> {
+			this.client.follow(context).subscribe(follower);
+			return 0L;
+		};
+		RpcContext hurried = RpcContext.ofDeadlineAfter(Duration.ofSeconds(2));
+		this.client.handle(hurried);
+		await().atMost(Timeouts.SOON).until(hurried::isExpired);
+		int before = follower.getReceivedOnNext().size();
+		await().atMost(Timeouts.SOON).until(() -> follower.getReceivedOnNext().size() > before + 10);
+		follower.cancel();
 	}
 
 	@Test
-	void deadlineOfADerivedContextIsReported(CapturedOutput output) {
-		handle((desk, context) -> desk.withinAMinute(context.mutate().affinity("ada").build()));
-		assertThat(output).containsOnlyOnce(REPLACED);
+	void subscriptionEndsIfItsHandlerMissesItsDeadline() {
+		CompletableFuture<Long> last = new CompletableFuture<>();
+		this.service.handler = (context) -> {
+			this.client.follow(context).subscribe(null, last::completeExceptionally);
+			return last.join();
+		};
+		assertThatException().isThrownBy(() -> this.client.handle(RpcContext.ofDeadlineAfter(Duration.ofSeconds(2))));
+		assertThat(last).failsWithin(Timeouts.SOON).withThrowableThat().withMessageContaining("its own deadline");
 	}
 
 	@Test
@@ -158,6 +165,9 @@ class HandlerContextArgumentTests {
 		@RpcMethod(timeout = "1d")
 		long withinADay(RpcContext context);
 
+		@RpcMethod(timeout = "none")
+		Flux<Long> follow(RpcContext context);
+
 	}
 
 	@RpcService
@@ -183,6 +193,11 @@ class HandlerContextArgumentTests {
 		@Override
 		public long withinAMinute(RpcContext context) {
 			return remaining(context);
+		}
+
+		@Override
+		public Flux<Long> follow(RpcContext context) {
+			return Flux.interval(Duration.ofMillis(20)).onBackpressureDrop();
 		}
 
 		@Override

@@ -9,8 +9,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -26,6 +29,8 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.concurrent.DelegatingSecurityContextExecutorService;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
@@ -39,10 +44,12 @@ import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.NimbusJwtDecoder;
+import org.springframework.security.web.FilterChainProxy;
 import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
@@ -50,9 +57,11 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.security.TestIssuer;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests that a call carries the token of the call or request being handled, and no other.
@@ -162,6 +171,44 @@ class TokenRelayTests {
 		assertThat(nobody.getBean(Middle.class).askWithLeftover()).isEqualTo("nobody");
 	}
 
+	@Test
+	void callAsTheApplicationHasItsOwnTokenAndNoOtherCallDoes() {
+		Names own = start(CallerApplication.class, "--rpcnet.client.token.relay=true",
+				"--rpcnet.client.token.value=" + token("shop"))
+			.getBean(RpcClientFactory.class)
+			.create(Names.class);
+		Context ada = ReactiveSecurityContextHolder.withAuthentication(user("ada"));
+		assertThat(own.who().contextWrite(RpcContext.asApplication()::putInto).contextWrite(ada).block(MINUTE))
+			.isEqualTo("shop");
+		assertThat(own.who().contextWrite(ada).block(MINUTE)).isEqualTo("ada");
+		assertThat(own.who().block(MINUTE)).isEqualTo("nobody");
+	}
+
+	@Test
+	void handlerCallsAsTheApplicationWithoutTheTokenOfItsCaller() {
+		ConfigurableApplicationContext caller = start(CallerApplication.class,
+				"--rpcnet.client.token.value=" + token("shop"));
+		assertThat(caller.getBean(Middle.class).askAsApplicationThenAsCaller()).isEqualTo("nobody shop");
+	}
+
+	@Test
+	void filterOfSpringSecurityOwnsItsThread() {
+		CompletableFuture<String> request = new CompletableFuture<>();
+		CompletableFuture<String> seen = request.thenApply((ignored) -> inFilterChain(() -> {
+			SecurityContextHolder.setContext(new SecurityContextImpl(user("ada")));
+			return this.names.who().block(MINUTE);
+		}));
+		request.complete("");
+		assertThat(seen).isCompletedWithValue("ada");
+	}
+
+	private static String inFilterChain(Supplier<String> code) {
+		AtomicReference<String> result = new AtomicReference<>();
+		assertThatNoException().isThrownBy(() -> new FilterChainProxy(List.of()).doFilter(new MockHttpServletRequest(),
+				new MockHttpServletResponse(), (request, response) -> result.set(code.get())));
+		return result.get();
+	}
+
 	@RpcContract(name = "relay.Names")
 	interface Names {
 
@@ -173,6 +220,8 @@ class TokenRelayTests {
 	interface Middle {
 
 		String askWithLeftover();
+
+		String askAsApplicationThenAsCaller();
 
 	}
 
@@ -262,6 +311,16 @@ class TokenRelayTests {
 
 		MiddleService(Names names) {
 			this.names = names;
+		}
+
+		@Override
+		@SuppressWarnings("try")
+		public String askAsApplicationThenAsCaller() {
+			String first;
+			try (RpcContext.Scope scope = RpcContext.asApplication().makeCurrent()) {
+				first = this.names.who().block(MINUTE);
+			}
+			return first + " " + this.names.who().block(MINUTE);
 		}
 
 		@Override
