@@ -5,7 +5,6 @@ rpcnet:
   client:
     token:
       relay: true
-      relay-from: explicit
 ---
 spring:
   config:

@@ -1,6 +1,7 @@
 package shop.contracts;
 
-import io.rpcnet.RpcContext;
+import java.security.Principal;
+
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 
@@ -8,7 +9,7 @@ import io.rpcnet.RpcMethod;
 public interface Stock {
 
 	@RpcMethod(timeout = "2s")
-	Reservation reserve(String article, int pieces, RpcContext context) throws OutOfStockException;
+	Reservation reserve(String article, int pieces, Principal caller) throws OutOfStockException;
 
 	record Reservation(String article, int left, String customer) {
 	}

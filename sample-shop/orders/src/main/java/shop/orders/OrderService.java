@@ -6,7 +6,6 @@ import shop.contracts.Stock;
 import shop.contracts.Stock.Reservation;
 
 import io.rpcnet.RequiresPermission;
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClient;
 
@@ -22,9 +21,8 @@ class OrderService implements Orders {
 
 	@Override
 	public String place(String article, int pieces) {
-		RpcContext caller = RpcContext.capture();
 		try {
-			Reservation reservation = this.stock.reserve(article, pieces, caller);
+			Reservation reservation = this.stock.reserve(article, pieces, null);
 			return "Ordered for %s. %d left.".formatted(reservation.customer(), reservation.left());
 		}
 		catch (OutOfStockException ex) {

@@ -13,8 +13,6 @@ import io.rpcnet.test.AutoConfigureRpcTest;
 import io.rpcnet.test.WithRpcCaller;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mockito.ArgumentMatchers.any;
-import static org.mockito.ArgumentMatchers.eq;
 import static org.mockito.BDDMockito.given;
 
 @SpringBootTest(properties = "rpcnet.warnings.fail=true")
@@ -31,7 +29,7 @@ class OrderServiceTests {
 
 	@Test
 	void offersWhatIsLeft() {
-		given(this.stock.reserve(eq("tea"), eq(5), any())).willThrow(new OutOfStockException("tea", 3));
+		given(this.stock.reserve("tea", 5, null)).willThrow(new OutOfStockException("tea", 3));
 		assertThat(this.orders.place("tea", 5)).isEqualTo("You can order at most 3.");
 	}
 

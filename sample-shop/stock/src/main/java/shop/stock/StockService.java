@@ -1,5 +1,6 @@
 package shop.stock;
 
+import java.security.Principal;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -7,7 +8,6 @@ import shop.contracts.OutOfStockException;
 import shop.contracts.Stock;
 
 import io.rpcnet.RequiresPermission;
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcService;
 
 @RpcService
@@ -17,13 +17,13 @@ class StockService implements Stock {
 	private final Map<String, Integer> shelves = new HashMap<>(Map.of("tea", 10));
 
 	@Override
-	public synchronized Reservation reserve(String article, int pieces, RpcContext context) {
+	public synchronized Reservation reserve(String article, int pieces, Principal caller) {
 		int available = this.shelves.getOrDefault(article, 0);
 		if (available < pieces) {
 			throw new OutOfStockException(article, available);
 		}
 		this.shelves.put(article, available - pieces);
-		return new Reservation(article, available - pieces, context.principal().getName());
+		return new Reservation(article, available - pieces, caller.getName());
 	}
 
 }

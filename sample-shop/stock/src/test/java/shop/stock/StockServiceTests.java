@@ -6,7 +6,6 @@ import shop.contracts.OutOfStockException;
 import shop.contracts.Stock;
 import shop.contracts.Stock.Reservation;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
@@ -44,7 +43,7 @@ class StockServiceTests {
 	}
 
 	private Reservation reserve(String article, int pieces) {
-		return this.stock.reserve(article, pieces, RpcContext.capture());
+		return this.stock.reserve(article, pieces, null);
 	}
 
 }
