@@ -4,4 +4,3 @@ rpcnet:
       "[shop.Payouts]":
         token:
           relay: true
-          relay-from: explicit

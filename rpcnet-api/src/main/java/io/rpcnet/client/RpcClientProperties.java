@@ -246,21 +246,24 @@ public record RpcClientProperties(@DefaultValue Ssl ssl, @DefaultValue("10s") Du
 	}
 
 	/**
-	 * Source of the token that authenticates the caller. Configure only one source.
+	 * Source of the token that authenticates the caller. The application's own token has
+	 * only one source, which can be combined with 'relay'.
 	 *
-	 * @param value Literal bearer token for calls. Using 'file' instead is safer. Set
-	 * only one token source.
+	 * @param value Literal bearer token for calls. Using 'file' instead is safer. Cannot
+	 * be combined with 'file', 'registration' or 'provider'.
 	 * @param file File that contains the bearer token for calls. It is read again every
-	 * second. Set only one token source.
+	 * second. Cannot be combined with 'value', 'registration' or 'provider'.
 	 * @param registration Name of Spring Security's OAuth 2.0 client registration whose
 	 * client credentials obtain tokens. Requires
 	 * 'spring-boot-starter-security-oauth2-client'. An 'OAuth2AccessTokenResponseClient'
-	 * bean is used if there is one. Set only one token source.
-	 * @param provider Name of the 'RpcTokenProvider' bean that provides tokens. Set only
-	 * one token source. Without one, defaults to the only bean of that type.
+	 * bean is used if there is one. Cannot be combined with 'value', 'file' or
+	 * 'provider'.
+	 * @param provider Name of the 'RpcTokenProvider' bean that provides tokens. Cannot be
+	 * combined with 'value', 'file' or 'registration'. Without any of them, defaults to
+	 * the only bean of that type.
 	 * @param relay Whether outgoing calls carry the token of the RPC call or HTTP request
-	 * that is being handled. Without such a token, they are anonymous. Set only one token
-	 * source.
+	 * that is being handled. Without such a token, they are anonymous. Only calls with
+	 * 'RpcContext.asApplication()' then carry the token of the application.
 	 * @param relayFrom Where calls find the relayed token and the values of
 	 * 'RpcCallLocal' beans: 'thread', or 'explicit' for only an 'RpcContext' argument and
 	 * the Reactor context. Defaults to 'thread', and for a contract to the value of all

@@ -327,11 +327,12 @@ public enum StartupWarning {
 	REACTIVE_METHOD_SECURITY,
 
 	/**
-	 * A client method takes the relayed token from the current thread, which may be
-	 * working for another user.
+	 * A reactive handler or WebFlux controller may call a blocking or future method on a
+	 * thread without its user and {@code RpcCallLocal} values, so that the call is
+	 * anonymous.
 	 * <p>
-	 * Fix: Set {@code rpcnet.client.token.relay-from} to {@code explicit}, and pass the
-	 * caller's context to each call.
+	 * Fix: Set {@code spring.reactor.context-propagation} to {@code auto}, and add the
+	 * dependency {@code spring-boot-reactor}.
 	 */
 	RELAY_FROM_THREAD,
 

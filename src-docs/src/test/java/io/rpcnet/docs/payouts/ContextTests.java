@@ -31,16 +31,13 @@ class ContextTests {
 
 	@RegisterExtension
 	static final GuideApplication server = GuideApplication.ofRpc(Shop.class,
-			"shop-node.yml,shop-issuer.yml,shop-explicit.yml");
+			"shop-node.yml,shop-issuer.yml,shop-relay.yml");
 
 	@Test
 	void callbackRelaysTheTokenAndTheUserOfItsOwnCall() {
-		try (ConfigurableApplicationContext caller = server.start(Caller.class, "checkout.yml",
-				"--rpcnet.cluster.seeds=" + server.seed(), "--rpcnet.cluster.port=0",
-				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.client.wait-for-worker=1m",
-				"--rpcnet.client.timeout=1m", "--rpcnet.client.token.value=" + GuideTokens.token(server, "ada"))) {
+		try (ConfigurableApplicationContext caller = start("checkout.yml", "ada")) {
 			Users.set(new Users.User("customer-7"));
-			CompletableFuture<String> order = caller.getBean(RpcClientFactory.class).create(Orders.class).order(null);
+			CompletableFuture<String> order = caller.getBean(RpcClientFactory.class).create(Orders.class).order();
 			Users.set(null);
 			Awaitility.await().until(() -> price.getNumberOfDependents() > 0);
 			price.complete(5);
@@ -48,21 +45,36 @@ class ContextTests {
 		}
 	}
 
+	@Test
+	void callAsTheApplicationSendsItsOwnToken() {
+		try (ConfigurableApplicationContext job = start("checkout.yml,shop-relay.yml", "checkout")) {
+			Accounts accounts = job.getBean(RpcClientFactory.class).create(Accounts.class);
+			assertThat(new MonthlyFee(accounts).collect().join()).isEqualTo("500 from checkout for nobody");
+		}
+	}
+
+	private static ConfigurableApplicationContext start(String files, String subject) {
+		return server.start(Caller.class, files, "--rpcnet.cluster.seeds=" + server.seed(), "--rpcnet.cluster.port=0",
+				"--rpcnet.cluster.address=127.0.0.1", "--rpcnet.client.wait-for-worker=1m",
+				"--rpcnet.client.timeout=1m", "--rpcnet.client.token.value=" + GuideTokens.token(server, subject));
+	}
+
 	@RpcContract(name = "shop.Orders")
 	interface Orders {
 
-		CompletableFuture<String> order(RpcContext context);
+		CompletableFuture<String> order();
 
 	}
 
 	@RpcContract(name = "shop.Accounts")
 	interface Accounts {
 
-		CompletableFuture<String> charge(int cents, RpcContext context);
+		CompletableFuture<String> charge(int cents);
 
 	}
 
 	@RpcService
+	@SuppressWarnings("try")
 	static class OrderService implements Orders {
 
 		@RpcClient
@@ -70,12 +82,17 @@ class ContextTests {
 
 		private final CompletableFuture<Integer> sharedPrice = price;
 
-		// tag::explicit[]
+		// tag::callback[]
 		@Override
-		public CompletableFuture<String> order(RpcContext context) {
-			return this.sharedPrice.thenCompose((cents) -> this.accounts.charge(cents, context));
+		public CompletableFuture<String> order() {
+			RpcContext context = RpcContext.capture();
+			return this.sharedPrice.thenCompose((cents) -> {
+				try (RpcContext.Scope scope = context.makeCurrent()) {
+					return this.accounts.charge(cents);
+				}
+			});
 		}
-		// end::explicit[]
+		// end::callback[]
 
 	}
 
@@ -83,10 +100,24 @@ class ContextTests {
 	static class AccountService implements Accounts {
 
 		@Override
-		public CompletableFuture<String> charge(int cents, RpcContext context) {
-			return CompletableFuture.completedFuture(
-					"%d from %s for %s".formatted(cents, context.principal().getName(), Users.current().id()));
+		public CompletableFuture<String> charge(int cents) {
+			Users.User user = Users.current();
+			return CompletableFuture.completedFuture("%d from %s for %s".formatted(cents,
+					RpcContext.current().principal().getName(), (user != null) ? user.id() : "nobody"));
 		}
+
+	}
+
+	@SuppressWarnings("try")
+	record MonthlyFee(Accounts accounts) {
+
+		// tag::application[]
+		CompletableFuture<String> collect() {
+			try (RpcContext.Scope scope = RpcContext.asApplication().makeCurrent()) {
+				return this.accounts.charge(500);
+			}
+		}
+		// end::application[]
 
 	}
 

@@ -6,7 +6,6 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.client.RpcClient;
 
 // tag::controller[]
@@ -21,7 +20,7 @@ class InvoiceController {
 
 	@GetMapping("/customers/{customer}/invoices")
 	List<String> list(@PathVariable String customer) {
-		return this.invoices.of(customer, RpcContext.capture());
+		return this.invoices.of(customer);
 	}
 
 }

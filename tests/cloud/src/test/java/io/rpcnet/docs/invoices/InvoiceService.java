@@ -4,7 +4,6 @@ import java.util.List;
 
 import org.springframework.security.access.prepost.PreAuthorize;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcService;
 
 // tag::service[]
@@ -13,8 +12,8 @@ class InvoiceService implements Invoices {
 
 	@Override
 	@PreAuthorize("#customer == authentication.name")
-	public List<String> of(String customer, RpcContext context) {
-		return List.of("Invoice 1 for " + context.principal().getName());
+	public List<String> of(String customer) {
+		return List.of("Invoice 1 for " + customer);
 	}
 
 }

@@ -5,7 +5,6 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.test.annotation.DirtiesContext;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
@@ -33,9 +32,8 @@ class InvoiceServiceTests {
 	@Test
 	@WithRpcCaller(name = "ada")
 	void customerSeesOnlyOwnInvoices() {
-		RpcContext context = RpcContext.capture();
-		assertThat(this.invoices.of("ada", context)).containsExactly("Invoice 1 for ada");
-		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> this.invoices.of("bob", context))
+		assertThat(this.invoices.of("ada")).containsExactly("Invoice 1 for ada");
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> this.invoices.of("bob"))
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));
 	}
 

@@ -2,7 +2,6 @@ package io.rpcnet.docs.invoices;
 
 import java.util.List;
 
-import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 
 /**
@@ -12,7 +11,7 @@ import io.rpcnet.RpcContract;
 @RpcContract(name = "shop.Invoices")
 interface Invoices {
 
-	List<String> of(String customer, RpcContext context);
+	List<String> of(String customer);
 
 }
 // end::contract[]

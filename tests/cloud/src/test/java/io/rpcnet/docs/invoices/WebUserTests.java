@@ -57,7 +57,7 @@ class WebUserTests {
 				this.nodes.certificate("invoices"), ISSUER, noAddress, keyFile);
 		ConfigurableApplicationContext web = this.nodes.start(WebShop.class,
 				this.nodes.certificate("web").andThen((builder) -> builder.web(WebApplicationType.SERVLET)),
-				ISSUER + "," + YAML + "shop-explicit.yml", noAddress, keyFile, NodesExtension.seed(invoices));
+				ISSUER + "," + YAML + "shop-relay.yml", noAddress, keyFile, NodesExtension.seed(invoices));
 		assertThat(get(web, "ada", token(key, "ada")).body()).isEqualTo("[\"Invoice 1 for ada\"]");
 		assertThat(get(web, "ada", token(key, "bob")).statusCode()).isEqualTo(403);
 		assertThat(get(web, "ada", "invalid").statusCode()).isEqualTo(401);

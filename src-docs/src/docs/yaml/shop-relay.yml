@@ -2,4 +2,3 @@ rpcnet:
   client:
     token:
       relay: true
-      relay-from: explicit
