@@ -58,7 +58,8 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 		}
 		found = InternalRpcContext.caller(context);
 		found = (found != null) ? found : InternalRpcContext.caller(RpcContext.current());
-		return (found != null) ? found.with(Source.THREAD, found.user(), found.values()) : CallerSnapshot.ANONYMOUS;
+		return (found != null) ? ThreadCaller.unlessLent(found.with(Source.THREAD, found.user(), found.values()))
+				: CallerSnapshot.ANONYMOUS;
 	}
 
 	/** Return the context that the application has set for calls without one, or null. */

@@ -82,11 +82,22 @@ public final class ThreadCaller implements ThreadCallers {
 	static CallerSnapshot find(@Nullable CallerDoubt lost, Predicate<CallerDoubt> matters) {
 		CallerSnapshot found = read();
 		if (!found.isEmpty() || InternalRpcContext.caller(RpcContext.current()) != null) {
-			return verify(found, false, matters);
+			CallerDoubt atStake = found.doubt(Reason.SHARED);
+			return (atStake != null && matters.test(atStake)) ? verify(found, false, matters) : unlessLent(found);
 		}
 		CallerDoubt doubt = ThreadMark.current().lost();
 		doubt = (doubt != null) ? doubt : (lost != null) ? lost : ofController(matters);
 		return (doubt != null && matters.test(doubt)) ? CallerSnapshot.unknown(doubt) : found;
+	}
+
+	/**
+	 * Return a caller of this thread of which calls send nothing. If a scope has lent it
+	 * to the thread, other callers' callbacks do not inherit its deadline and request ID.
+	 */
+	static CallerSnapshot unlessLent(CallerSnapshot found) {
+		ThreadMark mark = ThreadMark.current();
+		boolean shared = found.call() != null && mark.caller() != null && SharedResults.handOff() > mark.handOff();
+		return shared ? CallerSnapshot.ANONYMOUS : found;
 	}
 
 	private static @Nullable CallerDoubt ofController(Predicate<CallerDoubt> matters) {

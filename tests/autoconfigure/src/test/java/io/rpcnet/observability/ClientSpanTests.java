@@ -41,7 +41,7 @@ class ClientSpanTests {
 				"4f2a");
 		ClientSpan span = new ClientSpan(Observation.start("call", () -> context, registry), context, null);
 		span.sentTo("one");
-		span.repeated(RetryReason.LOST);
+		span.repeated(RetryReason.LOST.toString());
 		span.sentTo("two");
 		span.end(null, null);
 		assertThat(this.events).containsExactly("rpc.retry lost: sent to two after one");

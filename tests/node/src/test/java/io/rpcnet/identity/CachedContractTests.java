@@ -2,6 +2,7 @@ package io.rpcnet.identity;
 
 import java.security.Principal;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -231,10 +232,13 @@ class CachedContractTests {
 			.containsExactly("ada 1", "bob 2", "ada 1");
 	}
 
+	// In its own namespace, so that the service of another test gets no calls
 	private static Profile startProfiles(Class<?> source, String... arguments) {
 		return nodes
 			.start(Caching.class,
-					(builder) -> builder.sources(Profiles.class, Tokens.class, source).properties(RELAY.substring(2)),
+					(builder) -> builder.sources(Profiles.class, Tokens.class, source)
+						.properties(RELAY.substring(2),
+								"rpcnet.cluster.namespace=" + source.getSimpleName().toLowerCase(Locale.ROOT)),
 					arguments)
 			.getBean(RpcClientFactory.class)
 			.create(Profile.class);

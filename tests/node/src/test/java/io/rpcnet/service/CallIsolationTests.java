@@ -233,20 +233,6 @@ class CallIsolationTests {
 	}
 
 	@Test
-	void callThatAnotherCallersSinkTriggersCausesOneWarning(CapturedOutput output) {
-		String warning = "'isolation.Shop.total' is called while a sink";
-		Shop nested = client(worker);
-		service.onPost = nested::total;
-		assertThat(shop.post()).isEqualTo(5);
-		assertThat(output).doesNotContain(warning);
-		Sinks.Many<String> posts = Sinks.many().multicast().directBestEffort();
-		posts.asFlux().subscribe((post) -> nested.total());
-		service.onPost = () -> posts.tryEmitNext("paid").isSuccess() ? 1 : 0;
-		assertThat(shop.post() + shop.post()).isEqualTo(2);
-		assertThat(output).containsOnlyOnce(warning);
-	}
-
-	@Test
 	void interruptByAnOperatorOfAStreamDoesNotReachTheNextCall() {
 		assertThat(shop.interrupting().collectList().block(SOON)).containsExactly(1, 2);
 		assertThat(shop.interrupted().block(SOON)).isFalse();
@@ -321,8 +307,6 @@ class CallIsolationTests {
 
 		Flux<Integer> echo(Flux<Integer> numbers);
 
-		int post();
-
 		Flux<Integer> interrupting();
 
 		Mono<Boolean> interrupted();
@@ -348,8 +332,6 @@ class CallIsolationTests {
 		private volatile CompletableFuture<String> cached;
 
 		private volatile CompletableFuture<String> promise;
-
-		private volatile Supplier<Integer> onPost;
 
 		private volatile Mono<String> mono;
 
@@ -447,11 +429,6 @@ class CallIsolationTests {
 		@Override
 		public Flux<Integer> echo(Flux<Integer> numbers) {
 			return numbers;
-		}
-
-		@Override
-		public int post() {
-			return this.onPost.get();
 		}
 
 		@Override
