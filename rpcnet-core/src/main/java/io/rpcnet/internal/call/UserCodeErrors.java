@@ -106,9 +106,10 @@ public final class UserCodeErrors {
 		return waiting;
 	}
 
-	// Such an operator of a Mono terminates with its item, but does not report that
+	// In a Mono, contextWrite terminates with its item, but does not report that
 	private static boolean onlyPropagates(Scannable operator) {
-		return ReactorPropagation.isAutomatic() && operator.stepName().startsWith("contextWrite");
+		return ReactorPropagation.isAutomatic()
+				&& (operator.stepName().startsWith("contextWrite") || operator.stepName().equals("hide"));
 	}
 
 	/**

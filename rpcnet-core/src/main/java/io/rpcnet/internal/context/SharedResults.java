@@ -37,7 +37,7 @@ final class SharedResults {
 
 	private static final List<Rule> RULES = List.of(new Rule(Role.HAND_OFF, JDK, "CompletableFuture", "postComplete"),
 			new Rule(Role.HAND_OFF, JDK, "CompletableFuture\\$Completion", "run|exec"),
-			new Rule(Role.HAND_OFF, JDK, "ForkJoinPool(\\$WorkQueue)?", "help.*"),
+			new Rule(Role.HAND_OFF, JDK, "ForkJoinPool(\\$WorkQueue)?", "help\\w*"),
 			new Rule(Role.HAND_OFF, "com.google.common.util.concurrent.", "AbstractFuture", "complete"),
 			new Rule(Role.HAND_OFF, REACTOR, "(MonoCache.*\\$Coordinator|FluxReplay\\$Replay)Subscriber", SIGNALS),
 			new Rule(Role.HAND_OFF, REACTOR, "FluxPublish\\$PublishSubscriber", "drain"),
@@ -46,10 +46,13 @@ final class SharedResults {
 			new Rule(Role.SINK, REACTOR, "SinkManyEmitterProcessor", "drain"),
 			new Rule(Role.SINK, REACTOR, "(Mono|Flux)Create\\$.*Sink", "success|next|error|complete"),
 			new Rule(Role.SINK, KOTLIN, "CancellableContinuation(Impl)?", "dispatchResume|resume.*"),
-			new Rule(Role.SINK, KOTLIN, "channels\\..*", ANY),
+			new Rule(Role.SINK, KOTLIN + "channels.", ANY, ANY),
 			new Rule(Role.PRIVATE_SINK, REACTOR, "Flux(RetryWhen|RepeatWhen|Window).*", ANY),
-			new Rule(Role.PRIVATE_SINK, KOTLIN,
-					"(reactor|reactive|future|flow\\.internal)\\..*|EventLoopImplBase\\$Delayed.*", ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN + "reactor.", ANY, ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN + "reactive.", ANY, ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN + "future.", ANY, ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN + "flow.internal.", ANY, ANY),
+			new Rule(Role.PRIVATE_SINK, KOTLIN + "EventLoopImplBase$DelayedResumeTask", "", ANY),
 			new Rule(Role.RESTORING, REACTOR, ".*RestoringThreadLocals.*", SIGNALS),
 			new Rule(Role.SUBSCRIBING, REACTOR, "Mono|Flux|BlockingIterable", "subscribeWith|block.*|iterator"),
 			new Rule(Role.OWNER, "io.rpcnet.internal.server.", "[^.]*", ANY),
@@ -65,13 +68,13 @@ final class SharedResults {
 	/**
 	 * One bit for each rule. An own type would keep an undeployed application in memory.
 	 */
-	private static final ClassValue<Integer> rulesOfClass = new ClassValue<>() {
+	private static final ClassValue<Long> rulesOfClass = new ClassValue<>() {
 
 		@Override
-		protected Integer computeValue(Class<?> type) {
+		protected Long computeValue(Class<?> type) {
 			return IntStream.range(0, RULES.size())
 				.filter((index) -> RULES.get(index).type().matcher(type.getName()).matches())
-				.map((index) -> 1 << index)
+				.mapToLong((index) -> 1L << index)
 				.sum();
 		}
 
@@ -145,8 +148,8 @@ final class SharedResults {
 
 	// Reading the name of a method is slow, so the class decides first
 	private static Role roleOf(StackWalker.StackFrame frame) {
-		for (int rules = rulesOfClass.get(frame.getDeclaringClass()); rules != 0; rules &= rules - 1) {
-			Rule rule = RULES.get(Integer.numberOfTrailingZeros(rules));
+		for (long rules = rulesOfClass.get(frame.getDeclaringClass()); rules != 0; rules &= rules - 1) {
+			Rule rule = RULES.get(Long.numberOfTrailingZeros(rules));
 			if (rule.method() == null || rule.method().matcher(frame.getMethodName()).matches()) {
 				return rule.role();
 			}

@@ -7,12 +7,9 @@ import io.micrometer.context.ContextRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.slf4j.MDC;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import reactor.core.publisher.Flux;
@@ -26,7 +23,6 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 
-import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -77,21 +73,14 @@ class ContextPropagationTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
 	@SuppressWarnings("try")
-	void whenReactorHidesTheContextOfTheThreadThenEachMethodWarnsOnce(CapturedOutput output) {
-		String warning = "may be called without the token, trace, request id and deadline of its thread";
-		assertThat(remote.elsewhere(null).toFuture()).succeedsWithin(SOON);
+	void subscriberWithoutAContextHasThatOfItsThread() {
 		try (RpcContext.Scope scope = RpcContext.builder().requestId("id-5").build().makeCurrent()) {
 			assertThat(remote.elsewhere(null).block()).isEqualTo("id-5 acme");
 			assertThat(remote.elsewhere(null).contextCapture().toFuture().join()).isEqualTo("id-5 acme");
-			assertThat(output).doesNotContain(warning);
-			assertThat(remote.elsewhere(null).toFuture().join()).doesNotStartWith("id-5");
-			assertThat(remote.elsewhere(null).map(String::length).toFuture()).succeedsWithin(SOON);
-			assertThat(remote.stream(null).last().toFuture()).succeedsWithin(SOON);
+			assertThat(remote.elsewhere(null).toFuture().join()).isEqualTo("id-5 acme");
+			assertThat(remote.elsewhere(null).map(String::trim).toFuture().join()).isEqualTo("id-5 acme");
 		}
-		assertThat(output).containsOnlyOnce("'context.Remote.elsewhere' " + warning)
-			.containsOnlyOnce("'context.Remote.stream' " + warning);
 	}
 
 	@Test
