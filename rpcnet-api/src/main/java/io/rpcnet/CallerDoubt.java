@@ -38,7 +38,7 @@ public record CallerDoubt(Reason reason, boolean token, boolean values) {
 	public enum Reason {
 
 		/** The thread runs a callback that another caller may have triggered. */
-		SHARED("it takes its caller from a thread that runs the callback of a future, a sink or a shared publisher. "
+		SHARED("it takes its caller from a thread that runs the callback of a future, a sink, a shared publisher or a parallel stream. "
 				+ "That thread may work for another user. Call RpcContext.capture() before the callback. "
 				+ Reason.PASS),
 
@@ -52,16 +52,17 @@ public record CallerDoubt(Reason reason, boolean token, boolean values) {
 
 		/** The thread may have inherited its user from the thread that has created it. */
 		INHERITED("with MODE_INHERITABLETHREADLOCAL, a pooled thread keeps the user who has caused its creation. "
-				+ "Set 'spring.task.execution.propagate-context=true', or call RpcContext.capture() before the task. "
-				+ Reason.PASS),
+				+ "Set 'spring.task.execution.propagate-context=true', wrap the task in a DelegatingSecurityContextRunnable, "
+				+ "or call RpcContext.capture() before the task. " + Reason.PASS),
 
 		/** Two sources name different callers. */
 		CONFLICT("its Reactor or coroutine context has one caller, but other code has set another user or other "
 				+ "RpcCallLocal values, for example with asContextElement. Call RpcContext.capture() where the thread has "
 				+ "the intended caller. " + Reason.PASS);
 
-		private static final String PASS = "Pass the result as an argument, add contextWrite(context::putInto) to the "
-				+ "end of a Mono or Flux, or make the call within try (var scope = context.makeCurrent()).";
+		private static final String PASS = "Pass the result as an argument, or make the call within "
+				+ "try (var scope = context.makeCurrent()). If the method returns a Mono or Flux, add "
+				+ "contextWrite(context::putInto) to the end of its chain instead.";
 
 		private final String text;
 

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  * metadata. The server calls {@link #receive}, and sets the result wherever it runs code
  * of the call: interceptors, deserializers, validators, the handler, serializers and
  * exception mappers. It restores the thread's own value afterwards. Micrometer's context
- * propagation also carries the value, so it needs no {@code ThreadLocalAccessor}.
+ * propagation also carries the value, so it needs no {@code ThreadLocalAccessor}. Do not
+ * use an {@code InheritableThreadLocal}: a pooled thread keeps the value of its creator.
  * <p>
  * A client finds the value where it finds a relayed token, as
  * {@code rpcnet.client.token.relay-from} determines. Metadata that is set for a single

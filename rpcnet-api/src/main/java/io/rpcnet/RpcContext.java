@@ -278,7 +278,8 @@ public final class RpcContext {
 	/**
 	 * Put this context into a Reactor context, under the key {@code RpcContext.class}:
 	 * {@code mono.contextWrite(context::putInto)}. If this context names a caller, the
-	 * calls of that publisher are made on its behalf.
+	 * calls of that publisher are made on its behalf. Blocking and future methods in its
+	 * operators need {@code spring.reactor.context-propagation=auto} for that.
 	 * @param context the Reactor context
 	 * @return the Reactor context with this context
 	 */

@@ -22,12 +22,16 @@ package io.rpcnet.client;
  * {@code share}, unless it gets a value that was cached before</li>
  * <li>a listener of a Guava future, a fork-join task that runs while another waits, or an
  * unconfined coroutine that another one resumes</li>
+ * <li>a task or a Reactor context to which Micrometer has copied the thread-locals of
+ * such a callback</li>
  * </ul>
  * There, a call that would send the thread's token or values fails with an
  * {@link IllegalStateException}, unless {@link io.rpcnet.RpcContext#makeCurrent()} names
  * its caller. A call also fails if it finds no caller, but runs in the completion of a
  * call that had one, or if its publisher was created or first subscribed to on a thread
- * that had one. Any other call without a caller is anonymous.
+ * that had one. Any other call without a caller is anonymous. With Spring Security's
+ * {@code MODE_INHERITABLETHREADLOCAL}, only the user of a request, a handler or a task
+ * that propagates context is trusted.
  * <p>
  * The token, the values, the trace, the inherited deadline and the request ID of all
  * attempts come from the caller, also if advice such as {@code @Retryable} repeats the
@@ -42,7 +46,7 @@ public enum RelayFrom {
 	/**
 	 * In a context, and otherwise on the thread that makes the call. Like Spring
 	 * Security, RpcNet cannot recognize another user's callback in a list that the
-	 * application manages itself, or a task that such a callback has started.
+	 * application manages itself.
 	 */
 	THREAD,
 

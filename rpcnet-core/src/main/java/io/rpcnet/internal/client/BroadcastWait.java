@@ -84,7 +84,7 @@ public final class BroadcastWait {
 	private <R> Flux<R> resolveAndCall(BroadcastNodes nodes, CallerLookup lookup, Function<List<Node>, Flux<R>> calls) {
 		return Publishers.defer((subscriber) -> {
 			Context reactor = subscriber.currentContext();
-			CallerScope scope = new CallerScope(lookup.resolve(reactor, subscriber), reactor,
+			CallerScope scope = new CallerScope(lookup.resolve(reactor), reactor,
 					(this.tracer != null) ? this.tracer.unobserved() : null);
 			BroadcastNodes.Search search = nodes.search();
 			CompletableFuture<@Nullable Signal<List<Node>>> pending = withDeadline(nodes.contract(), search.nodes(),

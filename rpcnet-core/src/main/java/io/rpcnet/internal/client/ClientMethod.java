@@ -5,7 +5,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ReactiveAdapter;
-import reactor.core.CoreSubscriber;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -112,10 +111,10 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	}
 
 	/** Resolve the caller of a subscription. */
-	public CallerSnapshot resolve(CallerLookup lookup, CoreSubscriber<?> subscriber) {
-		CallerSnapshot caller = lookup.resolve(subscriber.currentContext(), subscriber);
+	public CallerSnapshot resolve(CallerLookup lookup, ContextView reactor) {
+		CallerSnapshot caller = lookup.resolve(reactor);
 		if (sendsCaller()) {
-			this.warnings.checkOperatorThread(this.contractMethod.route(), caller, subscriber.currentContext());
+			this.warnings.checkOperatorThread(this.contractMethod.route(), caller, reactor);
 		}
 		return caller;
 	}

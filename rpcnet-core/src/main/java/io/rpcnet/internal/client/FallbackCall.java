@@ -62,7 +62,7 @@ final class FallbackCall {
 			CallerLookup lookup) {
 		FallbackCall call = new FallbackCall(fallback, method, arguments, countConsumed(method, arguments));
 		// The context that block() subscribes with
-		call.scope(lookup.resolve(Context.empty(), null),
+		call.scope(lookup.resolve(Context.empty()),
 				ReactorPropagation.isAutomatic() ? ThreadLocals.captureRegistered() : Context.empty());
 		return call;
 	}

@@ -44,7 +44,7 @@ final class MethodSubscription {
 			if (method.followsSubscriber(arguments) && ReactorPropagation.isMissing(reactor)) {
 				propagated = ThreadLocals.only(reactor);
 			}
-			CallerSnapshot caller = (lookup != null) ? method.resolve(lookup, actual)
+			CallerSnapshot caller = (lookup != null) ? method.resolve(lookup, reactor)
 					: CallerResolver.locate(method.contextArgument(arguments), reactor);
 			method.callers().check(method.contractMethod().route(), caller);
 			CallerScope scope = (fallback != null) ? fallback.scope(caller, reactor)

@@ -50,7 +50,7 @@ public final class CallerLookup {
 	 * Resolve the caller now, because the result has no subscriber of the application.
 	 */
 	public CallerLookup forInvocation(ContextView reactor) {
-		this.fixed = resolve(reactor, null);
+		this.fixed = resolve(reactor);
 		return this;
 	}
 
@@ -72,7 +72,7 @@ public final class CallerLookup {
 	}
 
 	/** Return the caller of a subscription. */
-	public CallerSnapshot resolve(ContextView reactor, @Nullable Object subscriber) {
+	public CallerSnapshot resolve(ContextView reactor) {
 		if (this.fixed != null) {
 			return this.fixed;
 		}
@@ -80,8 +80,7 @@ public final class CallerLookup {
 		boolean reused = this.subscribed && this.seen != null && ThreadCaller.read().isEmpty()
 				&& SharedResults.isIn(SharedResults.Role.SUBSCRIBING);
 		this.subscribed = true;
-		CallerSnapshot caller = this.resolver.resolve(this.given, reactor, subscriber, reused ? null : this.seen,
-				this.scoped);
+		CallerSnapshot caller = this.resolver.resolve(this.given, reactor, reused ? null : this.seen, this.scoped);
 		if (caller.source() == Source.THREAD && this.seen == null) {
 			this.seen = caller.doubt(Reason.LOST);
 		}

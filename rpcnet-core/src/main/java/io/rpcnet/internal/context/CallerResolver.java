@@ -4,8 +4,6 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
-import reactor.core.CoreSubscriber;
-import reactor.core.Scannable;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -96,18 +94,16 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 	 * Resolve a caller.
 	 * @param given the context argument, or null
 	 * @param reactor the context of the subscriber or the coroutine
-	 * @param subscriber the subscriber, or null
 	 * @param lost what the code is known to have had on a thread, or null
 	 * @param scoped whether a {@link CallerScope} passes the caller on to other calls
 	 * @return the caller, which {@link #check} rejects if it is unknown
 	 */
-	public CallerSnapshot resolve(@Nullable RpcContext given, ContextView reactor, @Nullable Object subscriber,
-			@Nullable CallerDoubt lost, boolean scoped) {
+	public CallerSnapshot resolve(@Nullable RpcContext given, ContextView reactor, @Nullable CallerDoubt lost,
+			boolean scoped) {
 		CallerSnapshot named = InternalRpcContext.namesCaller(given) ? InternalRpcContext.caller(given) : null;
 		if (named != null) {
 			return update(named, Context.empty());
 		}
-		Predicate<CallerDoubt> matters = scoped ? (doubt) -> isTracking() : this::affects;
 		CallerSnapshot written = InternalRpcContext.writtenCaller(reactor);
 		if (written != null) {
 			return update(isExplicit() ? written : reconcile(written, reactor), reactor);
@@ -116,8 +112,9 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 		boolean copiedUser = copied.user() != null && !SecurityContexts.hasReactive(reactor);
 		if (copiedUser || InternalRpcContext.caller(RpcContext.from(reactor)) != null
 				|| CallLocalValues.in(reactor) != null) {
-			return ofCopy(copied, reactor, subscriber, matters);
+			return ofCopy(copied, reactor);
 		}
+		Predicate<CallerDoubt> matters = scoped ? (doubt) -> isTracking() : this::affects;
 		return supplement(ThreadCaller.find(lost, matters), reactor);
 	}
 
@@ -157,23 +154,14 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 	}
 
 	/** Return the caller whose thread-locals were copied to a subscriber's context. */
-	private CallerSnapshot ofCopy(CallerSnapshot copied, ContextView reactor, @Nullable Object subscriber,
-			Predicate<CallerDoubt> matters) {
-		CallerSnapshot named = InternalRpcContext.caller(RpcContext.from(reactor));
-		CallerSnapshot caller = ThreadCaller.read().isSameCaller(copied)
-				? ThreadCaller.verify(copied, !isNewlyWritten(copied, subscriber), matters) : copied;
-		boolean overridable = caller.doubt() == null && (named == null || named.source() == Source.HANDLER);
-		return overridable ? override(caller, reactor, false) : caller;
-	}
-
-	// Operators that are being subscribed to together with the call have no parent yet
-	private static boolean isNewlyWritten(CallerSnapshot copied, @Nullable Object subscriber) {
-		Object next = subscriber;
-		while (next instanceof Scannable operator && operator.scanUnsafe(Scannable.Attr.PARENT) == null) {
-			next = operator.scanUnsafe(Scannable.Attr.ACTUAL);
+	private CallerSnapshot ofCopy(CallerSnapshot copied, ContextView reactor) {
+		CallerDoubt doubt = copied.doubt(Reason.SHARED);
+		if (doubt != null && BorrowedCallerAccessor.isBorrowed(copied, reactor)) {
+			return CallerSnapshot.unknown(doubt);
 		}
-		return next instanceof Scannable && next instanceof CoreSubscriber<?> running
-				&& !ThreadCaller.read(running.currentContext()).isSameCaller(copied);
+		CallerSnapshot named = InternalRpcContext.caller(RpcContext.from(reactor));
+		boolean overridable = copied.doubt() == null && (named == null || named.source() == Source.HANDLER);
+		return overridable ? override(copied, reactor, false) : copied;
 	}
 
 	/** Add what the application has written to the caller of the thread. */
@@ -218,8 +206,8 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 		}
 		throw !forbidden ? doubt.toException("'%s' was not called".formatted(route)) : new IllegalStateException(
 				("'%s' was not called, because only the thread has %s, and '%s' is 'explicit'. "
-						+ "Pass the handler's RpcContext or the result of RpcContext.capture() as an argument, or add "
-						+ "contextWrite(context::putInto) to a Mono or Flux. For an anonymous call, pass a context that "
+						+ "Pass the handler's RpcContext or the result of RpcContext.capture() as an argument, or, if the method returns a Mono or Flux, add "
+						+ "contextWrite(context::putInto). For an anonymous call, pass a context that "
 						+ "was captured without a user.")
 					.formatted(route, (doubt.token() && this.relays) ? "a token" : "a value of an RpcCallLocal",
 							this.explicitKey));

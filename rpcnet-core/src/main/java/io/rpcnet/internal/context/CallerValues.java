@@ -140,7 +140,8 @@ record CallerValues(CallerSnapshot caller, ContextView reactor) {
 	private Context identify(Context values, @Nullable CallIdentity user) {
 		RpcContext current = current(RpcContext.from(values));
 		Context named = (current != null) ? values.put(RpcContext.class, current) : values.delete(RpcContext.class);
-		return CallLocalValues.of(this.caller).replaceIn(SecurityContexts.replace(named, user));
+		return CallLocalValues.of(this.caller)
+			.replaceIn(SecurityContexts.replace(named.delete(BorrowedCallerAccessor.KEY), user));
 	}
 
 	/**

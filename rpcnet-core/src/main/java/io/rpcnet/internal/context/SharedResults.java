@@ -53,7 +53,7 @@ final class SharedResults {
 			new Rule(Role.PRIVATE_SINK, KOTLIN + "future.", ANY, ANY),
 			new Rule(Role.PRIVATE_SINK, KOTLIN + "flow.internal.", ANY, ANY),
 			new Rule(Role.PRIVATE_SINK, KOTLIN + "EventLoopImplBase$DelayedResumeTask", "", ANY),
-			new Rule(Role.RESTORING, REACTOR, ".*RestoringThreadLocals.*", SIGNALS),
+			new Rule(Role.OWNER, REACTOR, ".*RestoringThreadLocals.*", SIGNALS),
 			new Rule(Role.SUBSCRIBING, REACTOR, "Mono|Flux|BlockingIterable", "subscribeWith|block.*|iterator"),
 			new Rule(Role.OWNER, "io.rpcnet.internal.server.", "[^.]*", ANY),
 			new Rule(Role.OWNER, SPRING + "web.method.support.", "InvocableHandlerMethod", ANY),
@@ -91,15 +91,7 @@ final class SharedResults {
 	 * @return its depth from the bottom of the stack, {@link #OWNED} or {@link #UNOWNED}
 	 */
 	static int handOff() {
-		return walker.walk((frames) -> find(frames.iterator(), false));
-	}
-
-	/**
-	 * Like {@link #handOff}, for a subscriber's context. It counts as the thread only if
-	 * its subscription begins on this stack.
-	 */
-	static int handOffOfSubscription() {
-		return walker.walk((frames) -> find(frames.iterator(), true));
+		return walker.walk((frames) -> find(frames.iterator()));
 	}
 
 	/** Return whether any frame of the stack has a role. */
@@ -107,8 +99,7 @@ final class SharedResults {
 		return walker.walk((frames) -> frames.anyMatch((frame) -> roleOf(frame) == role));
 	}
 
-	private static int find(Iterator<StackWalker.StackFrame> frames, boolean ofSubscriber) {
-		boolean restored = ofSubscriber;
+	private static int find(Iterator<StackWalker.StackFrame> frames) {
 		boolean inSink = false;
 		boolean inTask = false;
 		int scopesLeft = 0;
@@ -119,18 +110,17 @@ final class SharedResults {
 				continue;
 			}
 			if (role == Role.HAND_OFF || (inSink && role != Role.SINK && role != Role.PRIVATE_SINK)) {
-				return restored ? OWNED : depth(frames);
+				return depth(frames);
 			}
 			inSink = role == Role.SINK;
 			inTask |= role == Role.TASK;
-			restored = (restored || role == Role.RESTORING) && role != Role.SUBSCRIBING;
 			scopesLeft += (role == Role.OUTSIDE_SCOPE) ? 1 : 0;
 			if (role == Role.OWNER || (role == Role.SCOPE && scopesLeft-- == 0)
 					|| (role == Role.REACTIVE_CONTROLLER && ReactorPropagation.isAutomatic())) {
 				return OWNED;
 			}
 		}
-		return (restored || inTask) ? OWNED : UNOWNED;
+		return inTask ? OWNED : UNOWNED;
 	}
 
 	// A sink also emits when it is asked to, so the code that asks counts as its caller
@@ -169,10 +159,7 @@ final class SharedResults {
 		/** Signals a sink that belongs to one subscription or coroutine. */
 		PRIVATE_SINK,
 
-		/** Gives the thread the context of a subscriber. */
-		RESTORING,
-
-		/** Begins a subscription, whose context may be copied from the thread. */
+		/** Begins a subscription. */
 		SUBSCRIBING,
 
 		/** Has given the thread its caller. */

@@ -36,7 +36,7 @@ public final class ThreadCaller implements ThreadCallers {
 		relaying = true;
 	}
 
-	private static boolean isTracked() {
+	static boolean isTracked() {
 		return relaying || !CallLocalAccessor.isUnused();
 	}
 
@@ -82,8 +82,8 @@ public final class ThreadCaller implements ThreadCallers {
 	static CallerSnapshot find(@Nullable CallerDoubt lost, Predicate<CallerDoubt> matters) {
 		CallerSnapshot found = read();
 		if (!found.isEmpty() || InternalRpcContext.caller(RpcContext.current()) != null) {
-			CallerDoubt atStake = found.doubt(Reason.SHARED);
-			return (atStake != null && matters.test(atStake)) ? verify(found, false, matters) : unlessLent(found);
+			CallerDoubt atStake = (found.doubt() != null) ? null : found.doubt(Reason.SHARED);
+			return (atStake != null && matters.test(atStake)) ? verify(found, atStake) : unlessLent(found);
 		}
 		CallerDoubt doubt = ThreadMark.current().lost();
 		doubt = (doubt != null) ? doubt : (lost != null) ? lost : ofController(matters);
@@ -110,15 +110,11 @@ public final class ThreadCaller implements ThreadCallers {
 	/**
 	 * Return a caller that this thread has, or an unknown one if the running code may
 	 * belong to another.
-	 * @param ofSubscription whether the code has it from its subscriber's context
+	 * @param doubt what is at stake
 	 */
-	static CallerSnapshot verify(CallerSnapshot found, boolean ofSubscription, Predicate<CallerDoubt> matters) {
-		CallerDoubt doubt = (found.doubt() == null) ? found.doubt(Reason.SHARED) : null;
-		if (doubt == null || !matters.test(doubt)) {
-			return found;
-		}
-		int handOff = ofSubscription ? SharedResults.handOffOfSubscription() : SharedResults.handOff();
-		if (handOff > ThreadMark.current().handOff()) {
+	private static CallerSnapshot verify(CallerSnapshot found, CallerDoubt doubt) {
+		int handOff = SharedResults.handOff();
+		if (handOff > ThreadMark.current().handOff() || BorrowedCallerAccessor.isBorrowed(found)) {
 			return CallerSnapshot.unknown(doubt);
 		}
 		boolean inherited = handOff == SharedResults.UNOWNED && doubt.token()
@@ -143,7 +139,7 @@ public final class ThreadCaller implements ThreadCallers {
 		boolean sets = !CallLocalAccessor.isUnused() && (values == null || !values.belongTo(caller));
 		RpcContext.Scope set = sets ? ThreadLocals.add(Context.of(RpcCallLocal.class, CallLocalValues.of(caller)))
 				: null;
-		return CallerScope.nest(set, claim(null));
+		return CallerScope.nest(CallerScope.nest(set, BorrowedCallerAccessor.clear()), claim(null));
 	}
 
 	/**

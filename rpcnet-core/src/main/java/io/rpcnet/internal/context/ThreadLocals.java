@@ -170,7 +170,7 @@ public final class ThreadLocals {
 	}
 
 	private static boolean isOfFramework(Object key) {
-		return key == RpcCallLocal.class || !isReplaced(key) || isReactiveUser(key)
+		return key == RpcCallLocal.class || key == BorrowedCallerAccessor.KEY || !isReplaced(key) || isReactiveUser(key)
 				|| InternalRpcContext.OBSERVATION_KEY.equals(key);
 	}
 

@@ -37,8 +37,9 @@
  * <li>{@link ThreadCaller} reads the caller of the thread, and lets {@link SharedResults}
  * search the stack for a callback that another caller may have triggered. If there is
  * one, or if the code has lost its caller, the snapshot has an
- * {@code io.rpcnet.CallerDoubt}. The resolver then fails a call that needs the
- * caller.</li>
+ * {@code io.rpcnet.CallerDoubt}. The resolver then fails a call that needs the caller.
+ * {@link BorrowedCallerAccessor} passes that doubt on to the copies that context
+ * propagation makes in such a callback.</li>
  * <li>{@link CallerScope} gives that caller's thread-locals to interceptors, the fallback
  * and the function of a broadcast. It also writes the caller to their Reactor context,
  * where it takes the place of the thread.</li>

@@ -161,16 +161,9 @@ class SharedResultsTests {
 	}
 
 	@Test
-	void contextThatReactorRestoresIsSharedOnlyIfItsSubscriptionBeginsInACallback() {
+	void searchEndsWhereReactorRestoresAContext() {
 		Hooks.enableAutomaticContextPropagation();
-		Context ada = Context.of("user", "ada");
-		assertThat(isShared((source) -> source.cache().contextWrite(ada))).isFalse();
-		Flux<Integer> restored = Flux.just(1).hide().contextWrite(ada).doOnNext((item) -> this.search.run());
-		for (Runnable subscription : List.<Runnable>of(restored::subscribe, restored::blockLast, restored.next()::block,
-				restored.next()::toFuture, restored.toIterable()::iterator)) {
-			assertThat(isShared(subscription)).isFalse();
-			assertThat(isShared(() -> inCallback(subscription))).isTrue();
-		}
+		assertThat(isShared((source) -> source.cache().contextWrite(Context.of("user", "ada")))).isFalse();
 	}
 
 	private static Mono<Integer> failingOnce() {

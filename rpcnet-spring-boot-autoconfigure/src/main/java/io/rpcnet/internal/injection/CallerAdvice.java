@@ -61,7 +61,8 @@ record CallerAdvice(ClientHandler client) implements MethodInterceptor {
 
 	private static <T> Flux<T> resolvingCaller(Flux<T> results, ClientMethod method, CallerLookup lookup) {
 		return Publishers.defer((subscriber) -> {
-			CallerScope scope = method.scope(method.resolve(lookup, subscriber), subscriber.currentContext());
+			CallerScope scope = method.scope(method.resolve(lookup, subscriber.currentContext()),
+					subscriber.currentContext());
 			return results.contextWrite(scope::putInto)
 				.hide()
 				.transform(Operators.<T, T>lift((source, actual) -> ResultSubscriber.of(actual, scope.caller(), true)));

@@ -39,7 +39,7 @@ record ThreadCallerAdvice(ClientHandler client) implements MethodInterceptor {
 	}
 
 	private static CallerSnapshot ofThread(ClientMethod method) {
-		return method.callers().resolve(null, Context.empty(), null, null, true);
+		return method.callers().resolve(null, Context.empty(), null, true);
 	}
 
 	@Override

@@ -11,6 +11,7 @@ import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.MonoSink;
 import reactor.core.publisher.Sinks;
+import reactor.core.scheduler.Schedulers;
 
 import io.rpcnet.RpcContext;
 
@@ -94,6 +95,19 @@ enum Place {
 		.thenCompose((done) -> CompletableFuture.supplyAsync(scene::start, Place::propagate))
 		.thenCompose(Function.identity()))),
 
+	FUTURE_SUBSCRIBE_ON((scene) -> await(scene.signal()
+		.thenCompose((done) -> Mono.defer(scene.call())
+			.subscribeOn(Schedulers.boundedElastic())
+			.contextCapture()
+			.toFuture()))),
+
+	FUTURE_TASK_IN_SCOPE((scene) -> {
+		RpcContext caller = (RpcContext.handled() != null) ? RpcContext.handled() : RpcContext.capture();
+		return await(scene.signal()
+			.thenCompose((done) -> CompletableFuture.supplyAsync(() -> startAs(caller, scene), Place::propagate))
+			.thenCompose(Function.identity()));
+	}),
+
 	SINK((scene) -> {
 		Sinks.One<String> sink = Sinks.one();
 		scene.callbacks().add(() -> sink.tryEmitValue(""));
@@ -106,6 +120,10 @@ enum Place {
 
 	CACHE_CONTEXT_CAPTURE(
 			(scene) -> scene.joined(scene.created().cache()).flatMap((done) -> scene.call().get().contextCapture())),
+
+	CACHE_PUBLISH_ON((scene) -> scene.joined(scene.created().cache())
+		.publishOn(Schedulers.boundedElastic())
+		.flatMap((done) -> scene.call().get())),
 
 	SHARE((scene) -> scene.joined(scene.created().flux().share().next()).flatMap((done) -> scene.call().get())),
 

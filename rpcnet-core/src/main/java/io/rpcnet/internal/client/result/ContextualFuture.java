@@ -74,7 +74,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	}
 
 	private StageScope context() {
-		CallerSnapshot caller = this.origin.callers().resolve(null, Context.empty(), null, null, true);
+		CallerSnapshot caller = this.origin.callers().resolve(null, Context.empty(), null, true);
 		CallTracer tracer = this.origin.tracer();
 		CallerDoubt lost = caller.doubt(CallerDoubt.Reason.LOST);
 		return new StageScope(new CallerScope(caller, Context.empty(), (tracer != null) ? tracer.unobserved() : null),

@@ -1,0 +1,102 @@
+package io.rpcnet.internal.context;
+
+import java.util.Map;
+
+import io.micrometer.context.ThreadLocalAccessor;
+import org.jspecify.annotations.Nullable;
+import reactor.util.context.ContextView;
+
+import io.rpcnet.CallerDoubt;
+import io.rpcnet.CallerSnapshot;
+import io.rpcnet.InternalRpcContext;
+import io.rpcnet.RpcContext;
+import io.rpcnet.ThreadMark;
+
+/**
+ * Marks the thread-locals that context propagation copies in a callback which another
+ * caller may have triggered. The mark travels with them to a task or a Reactor context,
+ * where the stack no longer shows that callback. Registered as a service.
+ */
+public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object> {
+
+	static final Object KEY = BorrowedCallerAccessor.class;
+
+	/** Copies thread-locals. Other classes only read a value in order to restore it. */
+	private static final String COPYING = "io.micrometer.context.DefaultContextSnapshotFactory";
+
+	private static final StackWalker walker = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
+
+	private static final ThreadLocal<@Nullable Borrowed> marks = new ThreadLocal<>();
+
+	/** Return whether a caller of this thread was copied in such a callback. */
+	static boolean isBorrowed(CallerSnapshot found) {
+		Borrowed mark = marks.get();
+		return mark != null && mark.covers(found, RpcContext.current());
+	}
+
+	/** Return whether a caller of a Reactor context was copied in such a callback. */
+	static boolean isBorrowed(CallerSnapshot found, ContextView reactor) {
+		return reactor.getOrDefault(KEY, null) instanceof Borrowed mark && mark.covers(found, RpcContext.from(reactor));
+	}
+
+	/**
+	 * Remove the mark of this thread.
+	 * @return the scope, to be closed on the same thread; null if nothing has changed
+	 */
+	static RpcContext.@Nullable Scope clear() {
+		Borrowed before = marks.get();
+		marks.set(null);
+		return (before != null) ? () -> marks.set(before) : null;
+	}
+
+	@Override
+	public Object key() {
+		return KEY;
+	}
+
+	// The type is Object, because a bridge method would be the caller
+	@Override
+	public @Nullable Object getValue() {
+		if (!ThreadCaller.isTracked()) {
+			return null;
+		}
+		CallerSnapshot caller = walker.getCallerClass().getName().equals(COPYING) ? ThreadCaller.read() : null;
+		boolean shared = caller != null && caller.doubt(CallerDoubt.Reason.SHARED) != null
+				&& SharedResults.handOff() > ThreadMark.current().handOff();
+		return (caller != null && shared) ? new Borrowed(caller, RpcContext.current()) : marks.get();
+	}
+
+	@Override
+	public void setValue(Object mark) {
+		marks.set((Borrowed) mark);
+	}
+
+	@Override
+	public void setValue() {
+		if (ThreadCaller.isTracked()) {
+			marks.set(null);
+		}
+	}
+
+	/**
+	 * What the thread of the callback had.
+	 *
+	 * @param caller its caller
+	 * @param context its current context, or null
+	 */
+	private record Borrowed(CallerSnapshot caller, @Nullable RpcContext context) {
+
+		// The application may have named or set another caller since
+		boolean covers(CallerSnapshot found, @Nullable RpcContext current) {
+			if (current != this.context && InternalRpcContext.namesCaller(current)) {
+				return false;
+			}
+			boolean user = found.user() != null
+					&& this.caller.isSameCaller(found.with(found.source(), found.user(), Map.of()));
+			return user || (!found.values().isEmpty()
+					&& this.caller.isSameCaller(found.with(found.source(), null, found.values())));
+		}
+
+	}
+
+}
