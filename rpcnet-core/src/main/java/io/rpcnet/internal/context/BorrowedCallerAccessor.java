@@ -6,16 +6,15 @@ import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
-import io.rpcnet.CallerDoubt;
+import io.rpcnet.CallerDoubt.Reason;
 import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
-import io.rpcnet.ThreadMark;
 
 /**
- * Marks the thread-locals that context propagation copies in a callback which another
- * caller may have triggered. The mark travels with them to a task or a Reactor context,
- * where the stack no longer shows that callback. Registered as a service.
+ * Marks the thread-locals that context propagation copies from a thread which may work
+ * for another caller. The mark travels with them to a task or a Reactor context, where
+ * the stack no longer shows the reason. Registered as a service.
  */
 public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object> {
 
@@ -28,15 +27,16 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 
 	private static final ThreadLocal<@Nullable Borrowed> marks = new ThreadLocal<>();
 
-	/** Return whether a caller of this thread was copied in such a callback. */
-	static boolean isBorrowed(CallerSnapshot found) {
+	/** Return why a caller of this thread was in doubt when it was copied, or null. */
+	static @Nullable Reason doubtAbout(CallerSnapshot found) {
 		Borrowed mark = marks.get();
-		return mark != null && mark.covers(found, RpcContext.current());
+		return (mark != null && mark.covers(found, RpcContext.current())) ? mark.reason() : null;
 	}
 
-	/** Return whether a caller of a Reactor context was copied in such a callback. */
-	static boolean isBorrowed(CallerSnapshot found, ContextView reactor) {
-		return reactor.getOrDefault(KEY, null) instanceof Borrowed mark && mark.covers(found, RpcContext.from(reactor));
+	/** Like {@link #doubtAbout(CallerSnapshot)}, for a caller of a Reactor context. */
+	static @Nullable Reason doubtAbout(CallerSnapshot found, ContextView reactor) {
+		return (reactor.getOrDefault(KEY, null) instanceof Borrowed mark
+				&& mark.covers(found, RpcContext.from(reactor))) ? mark.reason() : null;
 	}
 
 	/**
@@ -61,9 +61,8 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 			return null;
 		}
 		CallerSnapshot caller = walker.getCallerClass().getName().equals(COPYING) ? ThreadCaller.read() : null;
-		boolean shared = caller != null && caller.doubt(CallerDoubt.Reason.SHARED) != null
-				&& SharedResults.handOff() > ThreadMark.current().handOff();
-		return (caller != null && shared) ? new Borrowed(caller, RpcContext.current()) : marks.get();
+		Reason reason = (caller != null && caller.doubt(Reason.SHARED) != null) ? ThreadCaller.distrust(caller) : null;
+		return (caller != null && reason != null) ? new Borrowed(caller, RpcContext.current(), reason) : marks.get();
 	}
 
 	@Override
@@ -79,12 +78,13 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 	}
 
 	/**
-	 * What the thread of the callback had.
+	 * What the original thread had.
 	 *
 	 * @param caller its caller
 	 * @param context its current context, or null
+	 * @param reason why the running code may belong to another caller
 	 */
-	private record Borrowed(CallerSnapshot caller, @Nullable RpcContext context) {
+	private record Borrowed(CallerSnapshot caller, @Nullable RpcContext context, Reason reason) {
 
 		// The application may have named or set another caller since
 		boolean covers(CallerSnapshot found, @Nullable RpcContext current) {

@@ -155,13 +155,10 @@ public record CallerResolver(@Nullable String explicitKey, boolean relays, boole
 
 	/** Return the caller whose thread-locals were copied to a subscriber's context. */
 	private CallerSnapshot ofCopy(CallerSnapshot copied, ContextView reactor) {
-		CallerDoubt doubt = copied.doubt(Reason.SHARED);
-		if (doubt != null && BorrowedCallerAccessor.isBorrowed(copied, reactor)) {
-			return CallerSnapshot.unknown(doubt);
-		}
+		CallerSnapshot caller = ThreadCaller.unless(BorrowedCallerAccessor.doubtAbout(copied, reactor), copied);
 		CallerSnapshot named = InternalRpcContext.caller(RpcContext.from(reactor));
-		boolean overridable = copied.doubt() == null && (named == null || named.source() == Source.HANDLER);
-		return overridable ? override(copied, reactor, false) : copied;
+		boolean overridable = caller.doubt() == null && (named == null || named.source() == Source.HANDLER);
+		return overridable ? override(caller, reactor, false) : caller;
 	}
 
 	/** Add what the application has written to the caller of the thread. */

@@ -57,7 +57,7 @@ public final class SecurityContexts {
 	 * Return whether a user may have come to this thread from the one that created it.
 	 */
 	static boolean mayBeInherited(@Nullable CallIdentity user) {
-		return user instanceof SecurityUser && SpringSecurityContexts.areInherited();
+		return user instanceof SecurityUser && SpringSecurityContexts.areInherited() && user.hasToken();
 	}
 
 	/** Replace both entries by those of a user. */

@@ -83,7 +83,7 @@ public final class ThreadCaller implements ThreadCallers {
 		CallerSnapshot found = read();
 		if (!found.isEmpty() || InternalRpcContext.caller(RpcContext.current()) != null) {
 			CallerDoubt atStake = (found.doubt() != null) ? null : found.doubt(Reason.SHARED);
-			return (atStake != null && matters.test(atStake)) ? verify(found, atStake) : unlessLent(found);
+			return (atStake != null && matters.test(atStake)) ? unless(distrust(found), found) : unlessLent(found);
 		}
 		CallerDoubt doubt = ThreadMark.current().lost();
 		doubt = (doubt != null) ? doubt : (lost != null) ? lost : ofController(matters);
@@ -108,19 +108,22 @@ public final class ThreadCaller implements ThreadCallers {
 	}
 
 	/**
-	 * Return a caller that this thread has, or an unknown one if the running code may
-	 * belong to another.
-	 * @param doubt what is at stake
+	 * Return why the running code may not belong to the caller of this thread, or null.
 	 */
-	private static CallerSnapshot verify(CallerSnapshot found, CallerDoubt doubt) {
+	static @Nullable Reason distrust(CallerSnapshot found) {
 		int handOff = SharedResults.handOff();
-		if (handOff > ThreadMark.current().handOff() || BorrowedCallerAccessor.isBorrowed(found)) {
-			return CallerSnapshot.unknown(doubt);
+		if (handOff > ThreadMark.current().handOff()) {
+			return Reason.SHARED;
 		}
-		boolean inherited = handOff == SharedResults.UNOWNED && doubt.token()
-				&& SecurityContexts.mayBeInherited(found.user())
+		boolean inherited = handOff == SharedResults.UNOWNED && SecurityContexts.mayBeInherited(found.user())
 				&& InternalRpcContext.caller(RpcContext.current()) == null;
-		return inherited ? CallerSnapshot.unknown(new CallerDoubt(Reason.INHERITED, true, doubt.values())) : found;
+		return inherited ? Reason.INHERITED : BorrowedCallerAccessor.doubtAbout(found);
+	}
+
+	/** Return a caller, or an unknown one if there is a reason to doubt it. */
+	static CallerSnapshot unless(@Nullable Reason reason, CallerSnapshot found) {
+		CallerDoubt doubt = (reason != null) ? found.doubt(reason) : null;
+		return (doubt != null) ? CallerSnapshot.unknown(doubt) : found;
 	}
 
 	@Override

@@ -46,6 +46,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
+import org.springframework.security.concurrent.DelegatingSecurityContextRunnable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -442,7 +443,10 @@ class OutgoingCallerTests {
 			Executor propagating = (task) -> inheriting.execute(new ContextPropagatingTaskDecorator().decorate(task));
 			assertFails(as("ada", () -> CompletableFuture.supplyAsync(call, inheriting)),
 					"MODE_INHERITABLETHREADLOCAL");
-			assertThat(as("ada", () -> CompletableFuture.supplyAsync(call, propagating))).succeedsWithin(SOON)
+			assertFails(as("ada", () -> CompletableFuture.supplyAsync(call, propagating)),
+					"MODE_INHERITABLETHREADLOCAL");
+			Executor ofRequest = (task) -> new DelegatingSecurityContextRunnable(() -> propagating.execute(task)).run();
+			assertThat(as("ada", () -> CompletableFuture.supplyAsync(call, ofRequest))).succeedsWithin(SOON)
 				.isEqualTo(ADA);
 		}
 		finally {

@@ -185,10 +185,10 @@ class TokenRelayTests {
 	}
 
 	@Test
-	void handlerCallsAsTheApplicationWithoutTheTokenOfItsCaller() {
+	void applicationWithoutItsOwnTokenCallsWithItsCertificate() {
 		ConfigurableApplicationContext caller = start(CallerApplication.class,
 				"--rpcnet.client.token.value=" + token("shop"));
-		assertThat(caller.getBean(Middle.class).askAsApplicationThenAsCaller()).isEqualTo("nobody shop");
+		assertThat(caller.getBean(Middle.class).askAsApplicationThenAsCaller()).isEqualTo("localhost shop");
 	}
 
 	@Test
@@ -204,8 +204,9 @@ class TokenRelayTests {
 
 	private static String inFilterChain(Supplier<String> code) {
 		AtomicReference<String> result = new AtomicReference<>();
-		assertThatNoException().isThrownBy(() -> new FilterChainProxy(List.of()).doFilter(new MockHttpServletRequest(),
-				new MockHttpServletResponse(), (request, response) -> result.set(code.get())));
+		assertThatNoException()
+			.isThrownBy(() -> new FilterChainProxy(List.of()).doFilter(new MockHttpServletRequest("GET", "/"),
+					new MockHttpServletResponse(), (request, response) -> result.set(code.get())));
 		return result.get();
 	}
 
