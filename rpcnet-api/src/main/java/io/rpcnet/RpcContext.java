@@ -301,7 +301,8 @@ public final class RpcContext {
 	/**
 	 * Make this context current on this thread. Calls that the thread makes use it until
 	 * the scope is closed. If this context names a caller, they are made on its behalf,
-	 * even in a callback, and the thread gets that caller's {@link RpcCallLocal} values.
+	 * even in a callback, and the thread gets that caller's user and {@link RpcCallLocal}
+	 * values.
 	 * @return the scope, to be closed on the same thread; it restores the previous
 	 * context
 	 */

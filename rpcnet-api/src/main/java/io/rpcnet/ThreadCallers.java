@@ -16,7 +16,8 @@ public interface ThreadCallers {
 	CallerSnapshot capture();
 
 	/**
-	 * Declare that this thread works for a caller, and give it that caller's values.
+	 * Declare that this thread works for a caller, and give it that caller's user and
+	 * values.
 	 * @param caller the caller
 	 * @return the scope, to be closed on the same thread
 	 */

@@ -20,8 +20,10 @@ package io.rpcnet.client;
  * completes, or on an executor</li>
  * <li>a subscriber of a Reactor sink, or of {@code create}, {@code cache} or
  * {@code share}, unless it gets a value that was cached before</li>
- * <li>a listener of a Guava future, a fork-join task that runs while another waits, or an
- * unconfined coroutine that another one resumes</li>
+ * <li>a subscriber of a Reactor pool, such as that of R2DBC, a listener of a Guava
+ * future, a fork-join task that runs while another waits, or an unconfined coroutine that
+ * another one resumes. Spring's suspend controllers are unconfined, so call suspend
+ * methods there</li>
  * <li>a task or a Reactor context to which Micrometer has copied the thread-locals of
  * such a callback</li>
  * </ul>
@@ -46,7 +48,7 @@ public enum RelayFrom {
 	/**
 	 * In a context, and otherwise on the thread that makes the call. Like Spring
 	 * Security, RpcNet cannot recognize another user's callback in a list that the
-	 * application manages itself.
+	 * application or another library manages.
 	 */
 	THREAD,
 

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.context;
 
+import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.context.SecurityContext;
 import org.springframework.util.ClassUtils;
@@ -7,6 +9,7 @@ import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallIdentity;
+import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 
@@ -70,6 +73,22 @@ public final class SecurityContexts {
 			return others.putAll(found.entries().readOnly());
 		}
 		return (user != null) ? holders.putInto(others, user) : others;
+	}
+
+	/**
+	 * Give this thread the user of a caller, unless it has that user. Executors that copy
+	 * the user then do not combine it with the values of another caller.
+	 * @return the scope, which restores the same context; null if nothing has changed
+	 */
+	static RpcContext.@Nullable Scope assign(CallerSnapshot caller) {
+		if (holders == null || caller.user() == CallIdentity.APPLICATION) {
+			return null;
+		}
+		CallIdentity held = held(ofThread());
+		boolean same = (held != null) ? caller.isSameCaller(caller.with(caller.source(), held, Map.of()))
+				: caller.user() == null;
+		return same ? null
+				: holders.set((caller.user() instanceof SecurityUser user) ? user.loaded() : caller.user(), false);
 	}
 
 	/**

@@ -80,6 +80,11 @@ public record SecurityUser(@Nullable SecurityContext context,
 		return this.reactive != null || tokenOf(authentication()) != null;
 	}
 
+	/** Return this user without the reactive context, whose loading reads the holder. */
+	SecurityUser loaded() {
+		return new SecurityUser(loadNow(), null);
+	}
+
 	/** Return the entries of a Reactor context that give both holders this user. */
 	Context entries() {
 		return Context.empty()

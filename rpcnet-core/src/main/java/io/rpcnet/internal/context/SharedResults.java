@@ -41,6 +41,7 @@ final class SharedResults {
 			new Rule(Role.HAND_OFF, "com.google.common.util.concurrent.", "AbstractFuture", "complete"),
 			new Rule(Role.HAND_OFF, REACTOR, "(MonoCache.*\\$Coordinator|FluxReplay\\$Replay)Subscriber", SIGNALS),
 			new Rule(Role.HAND_OFF, REACTOR, "FluxPublish\\$PublishSubscriber", "drain"),
+			new Rule(Role.HAND_OFF, "reactor.pool.", "AbstractPool\\$Borrower", "deliver"),
 			new Rule(Role.HAND_OFF, KOTLIN, "EventLoop", "processUnconfinedEvent"),
 			new Rule(Role.SINK, REACTOR, "Sink.*|Internal.*Sink|.*Processor", "(tryE|e)mit.*"),
 			new Rule(Role.SINK, REACTOR, "SinkManyEmitterProcessor", "drain"),

@@ -142,7 +142,8 @@ public final class ThreadCaller implements ThreadCallers {
 		boolean sets = !CallLocalAccessor.isUnused() && (values == null || !values.belongTo(caller));
 		RpcContext.Scope set = sets ? ThreadLocals.add(Context.of(RpcCallLocal.class, CallLocalValues.of(caller)))
 				: null;
-		return CallerScope.nest(CallerScope.nest(set, BorrowedCallerAccessor.clear()), claim(null));
+		RpcContext.Scope user = CallerScope.nest(SecurityContexts.assign(caller), BorrowedCallerAccessor.clear());
+		return CallerScope.nest(CallerScope.nest(set, user), claim(null));
 	}
 
 	/**

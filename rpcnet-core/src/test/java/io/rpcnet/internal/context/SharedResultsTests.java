@@ -22,6 +22,9 @@ import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 import reactor.core.scheduler.Schedulers;
+import reactor.pool.Pool;
+import reactor.pool.PoolBuilder;
+import reactor.pool.PooledRef;
 import reactor.test.publisher.TestPublisher;
 import reactor.test.subscriber.TestSubscriber;
 import reactor.util.context.Context;
@@ -125,6 +128,13 @@ class SharedResultsTests {
 		future.addListener(this.search, Runnable::run);
 		assertThat(isShared(() -> future.set(1))).isTrue();
 		assertThat(isShared(() -> future.addListener(this.search, Runnable::run))).isFalse();
+	}
+
+	@Test
+	void resourceThatAPoolDeliversIsAHandOff() {
+		Pool<Integer> pool = PoolBuilder.from(Mono.just(1)).sizeBetween(0, 1).buildPool();
+		PooledRef<Integer> held = pool.acquire().block();
+		assertThat(isShared(pool.acquire().map(PooledRef::poolable), () -> held.release().block())).isTrue();
 	}
 
 	@Test

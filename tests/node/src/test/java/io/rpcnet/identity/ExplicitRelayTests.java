@@ -2,6 +2,7 @@ package io.rpcnet.identity;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
@@ -22,6 +23,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.security.concurrent.DelegatingSecurityContextExecutor;
 import org.springframework.security.config.annotation.web.reactive.EnableWebFluxSecurity;
 import org.springframework.security.config.web.server.ServerHttpSecurity;
 import org.springframework.security.core.context.SecurityContext;
@@ -30,6 +32,9 @@ import org.springframework.security.oauth2.server.resource.authentication.Reacti
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.reactive.function.BodyInserters;
+import org.springframework.web.reactive.function.client.WebClient;
+import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebSession;
 import reactor.core.publisher.Hooks;
 import reactor.core.publisher.Mono;
@@ -122,6 +127,20 @@ class ExplicitRelayTests {
 	}
 
 	@Test
+	@SuppressWarnings("try")
+	void currentCapturedContextGivesItsUserToExecutorsThatCopyIt() {
+		Executor copying = new DelegatingSecurityContextExecutor((task) -> new Thread(task).start());
+		RpcContext ada = Tokens.as(ADA, RpcContext::capture);
+		assertThat(Tokens.as(BOB, () -> {
+			CompletableFuture<String> seen;
+			try (RpcContext.Scope scope = ada.makeCurrent()) {
+				seen = CompletableFuture.supplyAsync(() -> bank.charge(null).join(), copying);
+			}
+			return List.of(seen.join(), bank.charge(null).join());
+		})).containsExactly("ada", "bob");
+	}
+
+	@Test
 	void waitingForAFutureKeepsTheSecurityContextOfTheThread() {
 		Visit rate = new Visit(Visit.Bridge.CALLBACKS, false);
 		Tokens.as(ADA, () -> {
@@ -165,6 +184,8 @@ class ExplicitRelayTests {
 				assertThat(Requests.post(front, path, "{}", "Authorization", "Bearer " + ADA).body()).as(path)
 					.isEqualTo("ada ada");
 			}
+			assertThat(postForm(front, BodyInserters.fromFormData("a", "b"))).isEqualTo("ada ada");
+			assertThat(postForm(front, BodyInserters.fromMultipartData("a", "b"))).isEqualTo("ada ada");
 		}
 	}
 
@@ -177,6 +198,17 @@ class ExplicitRelayTests {
 					"--rpcnet.dev.directory=" + nodes.newDirectory(), "--rpcnet.client.token.relay=true")
 			.close();
 		assertThat(output).contains("If a WebFlux controller calls one");
+	}
+
+	private static String postForm(ConfigurableApplicationContext front, BodyInserters.FormInserter<?> form) {
+		return WebClient.create("http://127.0.0.1:" + front.getEnvironment().getProperty("local.server.port"))
+			.post()
+			.uri("/form")
+			.headers((headers) -> headers.setBearerAuth(ADA))
+			.body(form)
+			.retrieve()
+			.bodyToMono(String.class)
+			.block(Timeouts.SOON);
 	}
 
 	private static ConfigurableApplicationContext startOnWebFlux(String... arguments) {
@@ -253,7 +285,12 @@ class ExplicitRelayTests {
 
 		@PostMapping("/session")
 		Mono<String> session(WebSession session) {
-			return future();
+			return operator();
+		}
+
+		@PostMapping("/form")
+		Mono<String> form(ServerWebExchange exchange) {
+			return exchange.getFormData().then(exchange.getMultipartData()).then(operator());
 		}
 
 		@PostMapping("/operator")
