@@ -125,7 +125,7 @@
 	netty-handler              TLS and framing of both transports
 	netty-resolver-dns         names of seeds that have just appeared, which the JVM has kept as unknown
 	netty-transport-native-epoll  a third less CPU a call than NIO on Linux; NIO elsewhere
-	jackson-dataformat-cbor    the default payload format
+	jackson-dataformat-cbor (relocated, tests)  the default payload format
 	micrometer-registry-prometheus  meters that can be scraped, with the starter
 	micrometer-tracing (optional)  spans, when a user adds a tracer
 	opentelemetry-api (optional)  traces that are passed on, when that tracer is OpenTelemetry's
@@ -428,7 +428,7 @@
 								<arg>-Werror</arg>
 								<arg>-XDcompilePolicy=simple</arg>
 								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${nullaway.mode}</arg>
+								<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/jackson-cbor/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${nullaway.mode}</arg>
 							</compilerArgs>
 							<annotationProcessorPaths combine.children="append">
 								<path>

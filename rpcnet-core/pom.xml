@@ -14,6 +14,8 @@
 		<test.print-classes>false</test.print-classes>
 		<!-- Most modules wait for these tests, so they must keep all cores busy. -->
 		<test.processes>1.5C</test.processes>
+		<cbor.original>${project.build.directory}/jackson-cbor</cbor.original>
+		<cbor.relocated>${project.build.directory}/generated-sources/jackson-cbor</cbor.relocated>
 	</properties>
 	<dependencies>
 		<dependency>
@@ -65,8 +67,8 @@
 			<artifactId>scalecube-cluster</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>tools.jackson.dataformat</groupId>
-			<artifactId>jackson-dataformat-cbor</artifactId>
+			<groupId>tools.jackson.core</groupId>
+			<artifactId>jackson-databind</artifactId>
 		</dependency>
 		<dependency>
 			<!-- For its UnicodeReader. Spring Boot's starter also depends on it. -->
@@ -126,6 +128,12 @@
 		<dependency>
 			<groupId>io.rpcnet</groupId>
 			<artifactId>rpcnet-test-fixtures</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<!-- The other side in tests. The relocated copy has the same version. -->
+			<groupId>tools.jackson.dataformat</groupId>
+			<artifactId>jackson-dataformat-cbor</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -200,6 +208,78 @@
 	</dependencies>
 	<build>
 		<plugins>
+			<!-- Spring adds CBOR to all controllers and HTTP clients if it finds Jackson's CBOR classes. So the next three
+			plugins compile them into another package. Unlike shading, this also applies to builds that create no jar. -->
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-dependency-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>unpack-cbor</id>
+						<phase>generate-sources</phase>
+						<goals>
+							<goal>unpack</goal>
+						</goals>
+						<configuration>
+							<artifactItems>
+								<artifactItem>
+									<groupId>tools.jackson.dataformat</groupId>
+									<artifactId>jackson-dataformat-cbor</artifactId>
+									<classifier>sources</classifier>
+								</artifactItem>
+							</artifactItems>
+							<outputDirectory>${cbor.original}</outputDirectory>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-antrun-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>relocate-cbor</id>
+						<phase>generate-sources</phase>
+						<goals>
+							<goal>run</goal>
+						</goals>
+						<configuration>
+							<target>
+								<!-- With their original times, the files cause no recompilation. -->
+								<copy todir="${cbor.relocated}/io/rpcnet/internal/shaded/cbor" encoding="UTF-8" overwrite="true" preservelastmodified="true">
+									<fileset dir="${cbor.original}/tools/jackson/dataformat/cbor" includes="*.java"/>
+									<filterchain>
+										<replacestring from="tools.jackson.dataformat.cbor" to="io.rpcnet.internal.shaded.cbor"/>
+										<replaceregex pattern="^package .*;" replace="\0 // Changed by RpcNet: relocated from jackson-dataformat-cbor"/>
+										<replaceregex pattern="^public class " replace='@SuppressWarnings({"cast", "deprecation", "this-escape"}) \0'/>
+									</filterchain>
+								</copy>
+								<copy todir="${project.build.outputDirectory}/META-INF/licenses/jackson-dataformat-cbor">
+									<fileset dir="${cbor.original}/META-INF" includes="NOTICE"/>
+									<fileset file="../LICENSE"/>
+								</copy>
+							</target>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
+				<groupId>org.codehaus.mojo</groupId>
+				<artifactId>build-helper-maven-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>add-cbor</id>
+						<goals>
+							<goal>add-source</goal>
+						</goals>
+						<configuration>
+							<sources>
+								<source>${cbor.relocated}</source>
+							</sources>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-source-plugin</artifactId>

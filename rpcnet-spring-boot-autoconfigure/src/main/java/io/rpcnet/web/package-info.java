@@ -1,6 +1,5 @@
 /**
- * How RpcNet affects an application's own HTTP requests: the responses to failed calls,
- * and the CBOR format.
+ * How RpcNet affects an application's own HTTP requests: the responses to failed calls.
  */
 @NullMarked
 package io.rpcnet.web;

@@ -135,7 +135,6 @@ class ArchitectureTests {
 			RpcClientRegistrar: registers the clients of @ImportRpcClients
 			# Migration from HTTP
 			BeanOrigin: describes beans without creating them
-			CborCheck: lists the beans that configure JSON, and the REST templates
 			ControllerReview: lists the beans that affect controllers
 			HttpClientReview: lists the beans that affect HTTP clients
 			HttpTokenChecks: creates and lists the security filter chains
@@ -188,7 +187,7 @@ class ArchitectureTests {
 		.formatted(String.join("|", API, CORE, AUTOCONFIGURE, CLI, TEST)));
 
 	private static final JavaClasses classes = new ClassFileImporter()
-		.withImportOption((location) -> MODULE.matcher(location.asURI().toString()).find())
+		.withImportOption((location) -> Classpath.isOfRpcNet(location.asURI()))
 		.importPackages("io.rpcnet");
 
 	@ParameterizedTest

@@ -63,6 +63,7 @@ class StartupBudgetTests {
 	private static List<String> own(List<String> lines, String prefix) {
 		return lines.stream()
 			.filter((line) -> line.startsWith(prefix + "io.rpcnet.") && !line.contains("StartupBudgetTests"))
+			.filter((line) -> !line.contains(".shaded."))
 			.toList();
 	}
 

@@ -128,11 +128,10 @@ public enum StartupWarning {
 
 	/**
 	 * The application's JSON configuration hides a field, but does not apply to RPC
-	 * payloads, or to HTTP requests in CBOR.
+	 * payloads.
 	 * <p>
-	 * Fix: For RPC, set {@code rpcnet.serialization.apply-modules-and-views} to
-	 * {@code true}, or declare an {@code RpcMapperCustomizer}. For HTTP, remove or
-	 * configure the CBOR converter as the message describes.
+	 * Fix: Set {@code rpcnet.serialization.apply-modules-and-views} to {@code true}, or
+	 * declare an {@code RpcMapperCustomizer}.
 	 */
 	HIDDEN_FIELD,
 
@@ -157,11 +156,9 @@ public enum StartupWarning {
 	HTTP_AUTHENTICATION,
 
 	/**
-	 * An option or extension of an HTTP client does not apply to its RPC calls, or a
-	 * {@code RestTemplate} prefers CBOR to JSON.
+	 * An option or extension of an HTTP client does not apply to its RPC calls.
 	 * <p>
-	 * Fix: Add the replacement that the message names, and then ignore the warning. For a
-	 * {@code RestTemplate}, remove its CBOR converter.
+	 * Fix: Add the replacement that the message names, and then ignore the warning.
 	 */
 	HTTP_CLIENT_OPTION,
 

@@ -1,14 +1,11 @@
 package io.rpcnet.internal.migration;
 
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
-import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.settings.WrittenProperties;
@@ -28,10 +25,6 @@ record JacksonFeatures(List<BeanOrigin> beans, Environment environment) {
 
 	private static final String CUSTOMIZER = "org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer";
 
-	private static final String COMPONENT = "org.springframework.boot.jackson.JacksonComponent";
-
-	private static final String MIXINS = "org.springframework.boot.jackson.JacksonMixinModule";
-
 	/** Find what RPC calls lose, except modules, which {@code hidden-field} covers. */
 	Stream<Difference> find() {
 		return Stream.concat(
@@ -39,16 +32,6 @@ record JacksonFeatures(List<BeanOrigin> beans, Environment environment) {
 						Replacement.SERIALIZATION)),
 				ownBeans(JacksonFeatures::configuresMapper).map((name) -> Difference.lost(Difference.APPLICATION, name,
 						"the JSON configuration in the bean '%s'".formatted(name), Replacement.SERIALIZATION)));
-	}
-
-	/** Name all customizations, including modules. */
-	List<String> names() {
-		Stream<String> mixins = this.beans.stream().filter(JacksonFeatures::hasMixins).map((bean) -> "@JacksonMixin");
-		return Stream.of(properties(), ownBeans((bean) -> configuresMapper(bean) || isModule(bean)), mixins)
-			.flatMap(Function.identity())
-			.distinct()
-			.sorted()
-			.toList();
 	}
 
 	private Stream<String> properties() {
@@ -73,16 +56,6 @@ record JacksonFeatures(List<BeanOrigin> beans, Environment environment) {
 
 	private static boolean configuresMapper(BeanOrigin bean) {
 		return bean.is(CUSTOMIZER) || bean.is(JsonMapper.class) || bean.is(JsonMapper.Builder.class);
-	}
-
-	private static boolean isModule(BeanOrigin bean) {
-		return bean.is(JacksonModule.class) || MergedAnnotations.from(bean.type()).isPresent(COMPONENT);
-	}
-
-	// Spring Boot also declares this module if it is empty
-	private static boolean hasMixins(BeanOrigin bean) {
-		return bean.is(MIXINS) && bean.singleton() instanceof JacksonModule module
-				&& JsonMapper.builder().addModule(module).build().serializationConfig().hasMixIns();
 	}
 
 }

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.MethodParameter;
-import org.springframework.http.converter.cbor.JacksonCborHttpMessageConverter;
 import org.springframework.web.context.request.WebRequestInterceptor;
 import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerInterceptor;
@@ -52,16 +51,6 @@ record MvcFeatures(List<BeanOrigin> beans) {
 
 	private boolean hasOpenInView() {
 		return this.beans.stream().anyMatch((bean) -> bean.is(OPEN_IN_VIEW));
-	}
-
-	/** Return false if Spring MVC is known to have no CBOR converter. */
-	boolean mayConvertCbor() {
-		return this.beans.stream()
-			.filter((bean) -> bean.is(RequestMappingHandlerAdapter.class))
-			.anyMatch((bean) -> !(bean.singleton() instanceof RequestMappingHandlerAdapter adapter)
-					|| adapter.getMessageConverters()
-						.stream()
-						.anyMatch(JacksonCborHttpMessageConverter.class::isInstance));
 	}
 
 	private static boolean maps(RequestMappingHandlerMapping mapping, List<ExportedController> controllers) {

@@ -56,7 +56,7 @@ public enum FuzzTarget {
 	 * What a member says.
 	 */
 	GOSSIP(GossipFuzzTarget.class, GossipFuzzTarget::fuzzerTestOneInput, 4096,
-			"io.rpcnet.internal.**:io.scalecube.**:tools.jackson.dataformat.cbor.**");
+			"io.rpcnet.internal.**:io.scalecube.**");
 
 	private final Class<?> type;
 

@@ -12,14 +12,14 @@ import io.scalecube.cluster.metadata.MetadataCodec;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.dataformat.cbor.CBORFactory;
-import tools.jackson.dataformat.cbor.CBORMapper;
 
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.cbor.UnusualCborException;
+import io.rpcnet.internal.shaded.cbor.CBORFactory;
+import io.rpcnet.internal.shaded.cbor.CBORMapper;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
 /**

@@ -34,12 +34,12 @@ import tools.jackson.databind.ser.std.StdContainerSerializer;
 import tools.jackson.databind.type.CollectionType;
 import tools.jackson.databind.type.MapType;
 import tools.jackson.databind.type.ResolvedRecursiveType;
-import tools.jackson.dataformat.cbor.CBORFactory;
-import tools.jackson.dataformat.cbor.CBORGenerator;
-import tools.jackson.dataformat.cbor.CBORParser;
 
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
+import io.rpcnet.internal.shaded.cbor.CBORFactory;
+import io.rpcnet.internal.shaded.cbor.CBORGenerator;
+import io.rpcnet.internal.shaded.cbor.CBORParser;
 
 /**
  * Marks a value with a CBOR tag if it is declared as a sorted set or map and has a

@@ -21,14 +21,14 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.LogicalType;
-import tools.jackson.dataformat.cbor.CBORFactory;
-import tools.jackson.dataformat.cbor.CBORMapper;
-import tools.jackson.dataformat.cbor.CBORReadFeature;
-import tools.jackson.dataformat.cbor.CBORWriteFeature;
 
 import io.rpcnet.internal.codec.stream.BoundedNamesJsonFactory;
 import io.rpcnet.internal.codec.stream.JacksonBuffers;
 import io.rpcnet.internal.codec.stream.WellFormedText;
+import io.rpcnet.internal.shaded.cbor.CBORFactory;
+import io.rpcnet.internal.shaded.cbor.CBORMapper;
+import io.rpcnet.internal.shaded.cbor.CBORReadFeature;
+import io.rpcnet.internal.shaded.cbor.CBORWriteFeature;
 
 /**
  * Creates the mappers of CBOR and JSON. Their settings define how values are sent, and do
