@@ -12,8 +12,10 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * @param applyModulesAndViews Whether to apply the application's Jackson module beans,
  * '@JacksonComponent' and '@JacksonMixin' classes, and '@JsonView' on handlers. Defaults
  * to false, with a warning about each field that they hide over HTTP.
- * @param maxPageSize Size to which a larger or unpaged Spring Data 'Pageable' is reduced
- * for a handler. Defaults to 'spring.data.web.pageable.max-page-size', or 2000.
+ * @param maxPageSize Size above which the server rejects a Spring Data 'Pageable', as
+ * well as an unpaged one. Defaults to a configured
+ * 'spring.data.web.pageable.max-page-size'. Otherwise, only calls over HTTP are limited,
+ * to 2000.
  * @param timeZone Time zone of '@JsonFormat' patterns that name none, on 'Date',
  * 'Calendar' and 'Instant' properties. Set it on both sides at once. Defaults to UTC.
  * @since 0.1.0

@@ -19,6 +19,9 @@
  * <li>A {@code java.time} value is an ISO 8601 string, such as
  * {@code 2026-07-02T03:04:05+02:00[Europe/Berlin]}, but a {@code Month} is a number from
  * 1 to 12.</li>
+ * <li>An enum constant that the receiver lacks fails the call, unless its enum has a
+ * {@code @JsonEnumDefaultValue}. In a business error, the caller then gets the
+ * {@code RpcException} instead of the declared exception.</li>
  * <li>The primitive variants of {@code Optional} are supported.</li>
  * <li>A number may be sent as a string, such as {@code "3"}.</li>
  * <li>An empty string for a number or {@code boolean}, or a date with a time for a
@@ -95,7 +98,8 @@
  * <li>{@code String}, {@code Boolean}, {@code Integer}, {@code BigInteger},
  * {@code Double}, lists and maps arrive unchanged. With JSON, {@code NaN} and infinity
  * arrive as a {@code String}.</li>
- * <li>A {@code Long} arrives as an {@code Integer} if it fits.</li>
+ * <li>A {@code Long} arrives unchanged with CBOR. A small one becomes an {@code Integer}
+ * with JSON, in a {@code long[]}, and as a property of a record or bean.</li>
  * <li>A {@code UUID}, an enum or a {@code java.time} value arrives as a
  * {@code String}.</li>
  * <li>{@code Float} and {@code BigDecimal} arrive unchanged with CBOR, and as a
@@ -109,7 +113,7 @@
  * A sorted {@code Page} or {@code Slice} also has a {@code sort} property, so that
  * {@code nextPageable()} keeps the order. An omitted or null {@code Pageable} arrives as
  * the first page, with the default page size of controllers, and such a {@code Sort} as
- * unsorted. The server logs a warning if it reduces the size of a page.
+ * unsorted. A {@code Pageable} above the limit fails with INVALID_ARGUMENT.
  * <h2>Simple records</h2>
  * <p>
  * In CBOR, simple records are serialized without Jackson, which is faster and gives the

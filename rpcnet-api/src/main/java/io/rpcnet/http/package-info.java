@@ -14,9 +14,9 @@
  * <li>A Kotlin default value applies only if all later arguments are missing too, and the
  * method has at least two parameters.</li>
  * <li>Unless {@code rpcnet.http.lenient} is true, input that would become another value
- * gets 400: for example an unknown enum constant or time zone, a repeated field or map
- * key, a field together with its {@code @JsonAlias}, a fraction for an integer, 30
- * February, or a number for a date after the year 9999.</li>
+ * gets 400: for example an unknown time zone, an unknown enum constant despite a default,
+ * a repeated field or map key, a field together with its {@code @JsonAlias}, a fraction
+ * for an integer, 30 February, or a number for a date after the year 9999.</li>
  * <li>A number for a date means seconds, but days for a {@code LocalDate}, and
  * milliseconds for a {@code Date} or {@code Calendar}.</li>
  * <li>Conflicting values of the headers in {@code rpcnet.http.headers} get 400.</li>

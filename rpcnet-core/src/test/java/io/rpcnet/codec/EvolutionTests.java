@@ -1,6 +1,10 @@
 package io.rpcnet.codec;
 
+import java.lang.reflect.Type;
 import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -9,13 +13,17 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonEnumDefaultValue;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.core.ParameterizedTypeReference;
+import org.springframework.core.ResolvableType;
 
 import io.rpcnet.internal.codec.Format;
 
@@ -71,32 +79,57 @@ class EvolutionTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void unknownConstantIsTheDefaultOrNull(Format format) {
-		assertThat(format.decode(States.class, """
-				{"plain": "NEW", "withDefault": "NEW", "list": ["OLD", "NEW"]}"""))
-			.isEqualTo(new States(null, WithDefault.UNKNOWN, Arrays.asList(Plain.OLD, null)));
-		assertThat(format.decode(Plain.class, "\"NEW\"")).isNull();
-		assertThat((Object[]) format.array(Plain.class).decode(format.parse("[\"NEW\"]")))
-			.containsExactly((Object) null);
+	void unknownConstantFailsWithItsNameAndTheFix(Format format) {
+		for (Class<?> type : List.of(Plain.class, WithCreator.class)) {
+			places(type).forEach((place, json) -> Format.assertInvalid(format.value(place), format.parse(json))
+				.withMessageContainingAll(type.getSimpleName(), "'NEW'", "@JsonEnumDefaultValue"));
+		}
+		Format.assertInvalid(format.array(int.class, Plain.class), format.parse("[1, \"NEW\"]"))
+			.withMessageContaining("'NEW'");
 	}
 
 	@ParameterizedTest
 	@EnumSource
-	void unknownConstantIsLeftOutOfSetsAndOfTheKeysOfMaps(Format format) {
-		assertThat(format.decode(StateSets.class, """
-				{"set": ["NEW", "OLD"], "sorted": ["OLD", "NEW"], "hashed": ["NEW"], "withDefault": ["NEW"],
-				"keys": {"NEW": 1, "OLD": 2}}""")).isEqualTo(new StateSets(Set.of(Plain.OLD),
-				new TreeSet<>(Set.of(Plain.OLD)), new HashSet<>(), Set.of(WithDefault.UNKNOWN), Map.of(Plain.OLD, 2)));
-		ParameterizedTypeReference<Set<Plain>> type = new ParameterizedTypeReference<>() {
-		};
-		assertThat(format.value(type).decode(format.parse("[\"OLD\", \"NEW\"]"))).isEqualTo(Set.of(Plain.OLD));
+	void unknownConstantIsTheDefaultIfThereIsOne(Format format) {
+		places(WithDefault.class).forEach((place, json) -> assertThat(format.decode(place, json)).as("%s", place)
+			.isEqualTo(format.decode(place, json.replace("NEW", "UNKNOWN"))));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void nameOfAnUnknownConstantIsShortAndOnOneLine(Format format) {
+		Format.assertInvalid(format.value(Plain.class), format.value(String.class).encode("a\nb".repeat(1000)))
+			.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(400).hasLineCount(1));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void nullStaysInASetOfConstants(Format format) {
+		Set<Plain> set = new HashSet<>(Arrays.asList(Plain.OLD, null));
+		assertThat(format.roundTrip(generic(Set.class, Plain.class), set)).isEqualTo(set);
+	}
+
+	/** Return types that contain an enum, each with JSON that has the constant NEW. */
+	private static Map<Type, String> places(Class<?> type) {
+		Map<Type, String> places = new HashMap<>(Map.of(type, "\"NEW\"", generic(Optional.class, type), "\"NEW\"",
+				generic(Holder.class, type), "{\"value\": \"NEW\"}"));
+		Stream.<Class<?>>of(List.class, Set.class, HashSet.class, SortedSet.class, EnumSet.class)
+			.forEach((items) -> places.put(generic(items, type), "[\"OLD\", \"NEW\"]"));
+		Stream
+			.<Class<?>>of(Map.class, HashMap.class, TreeMap.class, EnumMap.class, ConcurrentMap.class, Map.Entry.class)
+			.forEach((map) -> places.put(generic(map, type, Integer.class), "{\"NEW\": 1}"));
+		return places;
+	}
+
+	private static Type generic(Class<?> type, Class<?>... arguments) {
+		return ResolvableType.forClassWithGenerics(type, arguments).getType();
 	}
 
 	@ParameterizedTest
 	@EnumSource
 	void positionOfAConstantIsNoName(Format format) {
 		Format.assertInvalid(format.value(Plain.class), format.parse("0"));
-		assertThat(format.decode(Plain.class, "\"0\"")).isNull();
+		Format.assertInvalid(format.value(Plain.class), format.parse("\"0\""));
 	}
 
 	@ParameterizedTest
@@ -148,12 +181,18 @@ class EvolutionTests {
 
 	}
 
-	record States(Plain plain, WithDefault withDefault, List<Plain> list) {
+	record Holder<T>(T value) {
 
 	}
 
-	record StateSets(Set<Plain> set, SortedSet<Plain> sorted, HashSet<Plain> hashed, Set<WithDefault> withDefault,
-			Map<Plain, Integer> keys) {
+	enum WithCreator {
+
+		OLD;
+
+		@JsonCreator
+		static WithCreator of(String name) {
+			return valueOf(name);
+		}
 
 	}
 

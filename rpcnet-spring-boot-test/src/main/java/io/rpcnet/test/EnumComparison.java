@@ -11,8 +11,8 @@ import java.util.stream.Collectors;
 import io.rpcnet.internal.schema.Keywords;
 
 /**
- * Compares the constants of an enum. A reader gets null or its default constant for one
- * that it does not know.
+ * Compares the constants of an enum. A reader fails on one that it does not know, unless
+ * it has a default constant.
  *
  * @param findings records the changes
  */
@@ -27,7 +27,7 @@ record EnumComparison(Findings findings) {
 			}
 			unknown(before, now)
 				.forEach((constant) -> this.findings.add("%s can no longer be '%s'".formatted(place, constant),
-						"the service reads null or its default from callers of %s that send it"));
+						"calls to %s that send it fail, or get the default constant"));
 			return;
 		}
 		List<String> added = unknown(now, before);
@@ -38,16 +38,11 @@ record EnumComparison(Findings findings) {
 		// one is a renaming
 		if (!added.isEmpty() && !removed.isEmpty()) {
 			this.findings.add("%s can now be %s instead of %s".formatted(place, quote(added), quote(removed)),
-					"callers of %s read null or their default");
+					"callers of %s fail, or read their default constant");
 		}
 		else if (!added.isEmpty() && !before.schema().has(Keywords.ENUM_DEFAULT)) {
-			String change = "%s can now be %s".formatted(place, quote(added));
-			if (before.rejectsNull()) {
-				this.findings.add(change, "callers of %s cannot read it");
-			}
-			else {
-				this.findings.warn(change, "callers of %s may read null");
-			}
+			this.findings.add("%s can now be %s".formatted(place, quote(added)),
+					"callers of %s cannot read it until they have this constant or a @JsonEnumDefaultValue");
 		}
 	}
 

@@ -17,10 +17,8 @@ import io.rpcnet.internal.schema.Keywords;
  * @param value the schema, which may also allow null
  * @param reference the reference to its definition, or null if it has none
  * @param acceptedTags the discriminator values that select this subtype
- * @param rejectsNull whether the deserializer fails for null at the place of use
  */
-record PayloadType(String type, PayloadValue value, @Nullable String reference, List<String> acceptedTags,
-		boolean rejectsNull) {
+record PayloadType(String type, PayloadValue value, @Nullable String reference, List<String> acceptedTags) {
 
 	private static final Map<String, String> NAMES = Map.of("array", "list", "object", "map");
 

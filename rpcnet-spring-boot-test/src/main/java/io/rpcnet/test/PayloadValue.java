@@ -59,8 +59,7 @@ record PayloadValue(JsonNode schema, JsonNode document) {
 		}
 		String type = Nullability.typeOf(schema);
 		if (!type.equals("null")) {
-			found.add(new PayloadType(type, new PayloadValue(schema, this.document), reference, aliases,
-					has(Keywords.NON_NULL)));
+			found.add(new PayloadType(type, new PayloadValue(schema, this.document), reference, aliases));
 		}
 		return !type.isEmpty() || schema.has("enum");
 	}

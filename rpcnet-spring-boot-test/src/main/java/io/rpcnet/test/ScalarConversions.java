@@ -35,8 +35,7 @@ final class ScalarConversions {
 			return writer.isEnum() && writer.type().equals(reader.type());
 		}
 		if (isPlainString(reader)) {
-			// CBOR sends a UUID as bytes
-			return !writer.schema().has("contentEncoding") && !writer.get("format").equals("uuid");
+			return !writer.schema().has("contentEncoding");
 		}
 		return switch (writer.type() + " as " + reader.type()) {
 			case "boolean as boolean" -> true;

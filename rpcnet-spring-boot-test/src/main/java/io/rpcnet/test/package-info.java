@@ -23,8 +23,8 @@
  * <li>A removed or renamed field always fails. With {@code @JsonAlias} for the old name,
  * a renamed field or enum constant fails only in a response.</li>
  * <li>A removed computed getter warns in a response.</li>
- * <li>A new enum constant warns in a response, or fails for a non-null Kotlin property.
- * It passes with {@code @JsonEnumDefaultValue}.</li>
+ * <li>A new enum constant fails in a response, unless the recorded enum has a
+ * {@code @JsonEnumDefaultValue}.</li>
  * <li>A new subtype of a sealed type fails in a response, or warns if there is a
  * {@code defaultImpl}.</li>
  * <li>{@code @JsonInclude(NON_EMPTY)} on a string, list or map fails in a response.</li>

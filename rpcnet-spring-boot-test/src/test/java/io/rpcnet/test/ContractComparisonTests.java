@@ -179,8 +179,8 @@ class ContractComparisonTests {
 
 		}
 		assertThat(changes(Before.class, ConstantIsRenamed.class)).containsExactly(
-				"Shop v1: each item of the argument 'colors' of 'mix' can no longer be 'RED', so the service reads null or its default from callers of 'mix' that send it.",
-				"Shop v1: the result of 'mix' can now be 'GREEN' instead of 'RED', so callers of 'mix' read null or their default.");
+				"Shop v1: each item of the argument 'colors' of 'mix' can no longer be 'RED', so calls to 'mix' that send it fail, or get the default constant.",
+				"Shop v1: the result of 'mix' can now be 'GREEN' instead of 'RED', so callers of 'mix' fail, or read their default constant.");
 	}
 
 	@Test

@@ -39,12 +39,7 @@ class ContractWarningsTests {
 
 	@Test
 	void resultsThatOnlySomeCallersMisreadAreWarnings() {
-		enum State {
-
-			OPEN
-
-		}
-		record Order(String id, State state) {
+		record Order(String id) {
 
 			@JsonProperty
 			boolean isValid() {
@@ -59,7 +54,6 @@ class ContractWarningsTests {
 		}
 		assertThat(Descriptions.compare(Before.class, Grown.class)).isEqualTo(warnings(
 				"Shop v1: 'Order.id' changed from string to long, so callers of 'find' that do not use Jackson may fail to read it.",
-				"Shop v1: 'Order.state' can now be 'PAID', so callers of 'find' may read null.",
 				"Shop v1: 'Order.valid' was removed, so callers of 'find' that do not compute it themselves get null or zero for it."));
 	}
 
@@ -97,13 +91,7 @@ class ContractWarningsTests {
 
 		Order find();
 
-		enum State {
-
-			OPEN, PAID
-
-		}
-
-		record Order(long id, State state) {
+		record Order(long id) {
 		}
 
 	}

@@ -39,7 +39,7 @@ class LegacyContractFormatTests {
 				"Shop v1: the argument 'id' of 'find' changed from uuid to date, so calls to 'find' that send it may fail.",
 				"Shop v1: the method 'save' was removed, so its callers fail.",
 				"Shop v1: the argument 'filter' of 'search' may no longer be null, so calls to 'search' with null fail.",
-				"Shop v1: the argument 'size' of 'watch' can no longer be 'LARGE', so the service reads null or its default from callers of 'watch' that send it.",
+				"Shop v1: the argument 'size' of 'watch' can no longer be 'LARGE', so calls to 'watch' that send it fail, or get the default constant.",
 				"Shop v1: 'Added.pieces' was removed, so callers of 'watch' get null or zero for it.");
 	}
 

@@ -44,8 +44,7 @@ record TypeChange(Version before, Version after, boolean warningSuffices) {
 			case 0 -> pair(KEYS, random, (key) -> new Version("Map<%s, Integer>".formatted(key), ""));
 			case 1, 2, 3 -> pair(PROPERTIES, random, (properties) -> record(properties, random));
 			case 4 ->
-				pair(CONSTANTS, random, (constants) -> new Version("E#", "public enum E# { %s }".formatted(constants)))
-					.withWarningSufficing();
+				pair(CONSTANTS, random, (constants) -> new Version("E#", "public enum E# { %s }".formatted(constants)));
 			case 5 -> pair(SUBTYPES, random,
 					(subtypes) -> new Version("S#", "public sealed interface S# { %s }".formatted(subtypes)));
 			case 6 ->

@@ -116,7 +116,7 @@ public interface MethodMonitor {
 	}
 
 	/**
-	 * Record that a payload has an unknown enum constant, which is read as null. Does
+	 * Record that a payload has an unknown enum constant, which fails the call. Does
 	 * nothing by default.
 	 * @param type the enum
 	 */

@@ -24,14 +24,12 @@ import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
-import tools.jackson.databind.deser.jdk.StringDeserializer;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonFormatVisitorWrapper;
 import tools.jackson.databind.jsonFormatVisitors.JsonObjectFormatVisitor;
 
 import io.rpcnet.internal.codec.PayloadChecks.Payload;
-import io.rpcnet.internal.codec.jackson.BinaryAsText;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
@@ -127,13 +125,8 @@ final class HiddenFields {
 	private static List<?> conversion(BeanProperty property) {
 		return (property instanceof SettableBeanProperty input)
 				? Arrays.asList(input.getAnnotation(JsonDeserialize.class),
-						input.getType().hasRawClass(String.class) ? stringDeserializer(input) : null)
+						input.getType().hasRawClass(String.class) ? input.getValueDeserializer().getClass() : null)
 				: Arrays.asList(property.getAnnotation(JsonSerialize.class));
-	}
-
-	private static Class<?> stringDeserializer(SettableBeanProperty input) {
-		Class<?> type = input.getValueDeserializer().getClass();
-		return (type == BinaryAsText.class) ? StringDeserializer.class : type;
 	}
 
 	/** Return the properties that a mapper reads, by their names in the class. */

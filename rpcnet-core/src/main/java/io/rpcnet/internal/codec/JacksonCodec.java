@@ -13,14 +13,14 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 
 import io.rpcnet.codec.ValueCodec;
-import io.rpcnet.internal.codec.jackson.UnknownConstants;
+import io.rpcnet.internal.codec.jackson.RejectedValueException;
 import io.rpcnet.internal.codec.jackson.UnknownFields;
 import io.rpcnet.internal.contract.ContractMethod;
 
 /**
  * A codec that uses Jackson. It can exist for types that Jackson cannot write or read.
  */
-abstract class JacksonCodec implements ValueCodec, UnknownConstants.Listener {
+abstract class JacksonCodec implements ValueCodec {
 
 	private static final int INITIAL_CAPACITY = 256;
 
@@ -72,6 +72,9 @@ abstract class JacksonCodec implements ValueCodec, UnknownConstants.Listener {
 		}
 		// Jackson also throws exceptions of other types for unexpected input
 		catch (RuntimeException ex) {
+			if (ex instanceof RejectedValueException rejected && rejected.getTargetType().isEnum()) {
+				recordUnknownConstant(rejected.getTargetType());
+			}
 			throw this.failures.unreadable(this, (ex instanceof JacksonException known) ? named(known) : ex);
 		}
 		finally {
@@ -89,12 +92,10 @@ abstract class JacksonCodec implements ValueCodec, UnknownConstants.Listener {
 	/** Return the reader of the value with an index in the payload. */
 	final ObjectReader reader(int index) {
 		return this.format.reader(this.types.get(index), index)
-			.withAttribute(UnknownFields.Listener.class, this.renamed)
-			.withAttribute(UnknownConstants.Listener.class, this);
+			.withAttribute(UnknownFields.Listener.class, this.renamed);
 	}
 
-	@Override
-	public final void unknownConstant(Class<?> type) {
+	private void recordUnknownConstant(Class<?> type) {
 		ContractMethod method = this.format.names().method();
 		if (method != null && !this.format.names().isBuiltIn()) {
 			this.format.monitor(method).unknownConstant(type);

@@ -17,11 +17,12 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
+import io.rpcnet.internal.codec.jackson.RejectedValueException;
 import io.rpcnet.internal.log.Causes;
 
 /**
  * Turns exceptions of Jackson into {@link RpcException}s. Their messages reach logs and
- * the other side, so they never quote the payload.
+ * the other side, so they quote nothing of the payload but an unknown enum constant.
  *
  * @param mimeType the MIME type of the format
  * @param type the name of the payload's type
@@ -81,6 +82,9 @@ record JacksonFailures(String mimeType, String type) {
 
 	// Jackson's own message quotes the payload
 	private static String reason(RuntimeException cause) {
+		if (cause instanceof RejectedValueException rejected) {
+			return ": " + rejected.getOriginalMessage();
+		}
 		if (cause instanceof InvalidTypeIdException) {
 			return ": its type name is missing or unknown";
 		}

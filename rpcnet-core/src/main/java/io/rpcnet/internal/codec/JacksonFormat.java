@@ -37,9 +37,10 @@ import io.rpcnet.internal.contract.ContractMethod;
  * @param application the application's configuration
  * @param informed a mapper that also uses the application's module beans, to find out
  * whether one would help; the same mapper if there are none
+ * @param http whether the arguments come from the HTTP gateway
  */
 record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> check, PayloadNames names,
-		ApplicationJackson application, Supplier<ObjectMapper> informed) {
+		ApplicationJackson application, Supplier<ObjectMapper> informed, boolean http) {
 
 	private static final String MODULE_BEAN = "it is supported only by a Jackson module bean. Set "
 			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
@@ -58,8 +59,9 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	/** Return the reader of the value with an index in the payload. */
 	ObjectReader reader(JavaType type, int index) {
 		ObjectReader reader = this.mapper.readerFor(type).withAttribute(UnknownFields.CONTRACT, this.names.contract());
+		PageSizes sizes = this.application.pageSizes();
 		return this.names.result() ? reader
-				: reader.withView(view(index)).withAttribute(PageSizes.class, this.application.pageSizes());
+				: reader.withView(view(index)).withAttribute(PageSizes.class, this.http ? sizes.overHttp() : sizes);
 	}
 
 	private @Nullable Class<?> view(int index) {
@@ -67,11 +69,18 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	}
 
 	JacksonFormat with(ObjectMapper other) {
-		return new JacksonFormat(this.mimeType, other, this.check, this.names, this.application, this.informed);
+		return new JacksonFormat(this.mimeType, other, this.check, this.names, this.application, this.informed,
+				this.http);
 	}
 
 	JacksonFormat with(PayloadNames names) {
-		return new JacksonFormat(this.mimeType, this.mapper, this.check, names, this.application, this.informed);
+		return new JacksonFormat(this.mimeType, this.mapper, this.check, names, this.application, this.informed,
+				this.http);
+	}
+
+	JacksonFormat overHttp() {
+		return new JacksonFormat(this.mimeType, this.mapper, this.check, this.names, this.application, this.informed,
+				true);
 	}
 
 	/** Return the monitor of a method, on the side that uses this format. */

@@ -37,7 +37,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 			ApplicationJackson application, Consumer<ByteBuf> check) {
 		ObjectMapper mapper = application.customize(standard);
 		JacksonFormat format = new JacksonFormat(mimeType, mapper, check, PayloadNames.NONE, application,
-				new Lazy<>(() -> application.withModuleBeans(mapper)));
+				new Lazy<>(() -> application.withModuleBeans(mapper)), false);
 		return new JacksonPayloadCodec(format, new TypeInspector(mapper),
 				new LostContent(mapper, application::timeZone), modules, standard);
 	}
@@ -62,6 +62,11 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	/** Return this format with the checks of {@link StrictValues}. */
 	JacksonPayloadCodec strict() {
 		return with(this.format.with(StrictValues.mapper(mapper())));
+	}
+
+	/** Return this format with the limits for calls over HTTP. */
+	JacksonPayloadCodec overHttp() {
+		return with(this.format.overHttp());
 	}
 
 	private JacksonPayloadCodec with(JacksonFormat other) {

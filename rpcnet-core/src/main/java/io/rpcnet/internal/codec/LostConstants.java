@@ -11,8 +11,8 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.jdk.EnumDeserializer;
 
-import io.rpcnet.internal.codec.jackson.UnknownConstants;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.log.StartupWarning;
@@ -63,7 +63,7 @@ record LostConstants(ObjectMapper mapper) {
 		DeserializationContext context = JacksonInternals.deserializationContext(this.mapper);
 		return context.isEnabled(EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 				&& context.introspectBeanDescription(type).findJsonValueAccessor() == null
-				&& UnknownConstants.isStandard(context.findContextualValueDeserializer(type, null));
+				&& context.findContextualValueDeserializer(type, null) instanceof EnumDeserializer;
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -37,6 +38,8 @@ public final class MethodCodecs {
 
 	private final Lazy<Preparation> strictJson;
 
+	private final Lazy<Preparation> lenientJson;
+
 	private final Lazy<MethodCodec> first;
 
 	private final MethodErrors errors;
@@ -62,7 +65,8 @@ public final class MethodCodecs {
 		this.errors = new MethodErrors(method, listed, new DetailsCodec(codecs));
 		codecs.forEach((codec) -> this.formats.put(codec.mimeType(), new Lazy<>(() -> prepare(method, codec))));
 		this.first = new Lazy<>(() -> first(method));
-		this.strictJson = new Lazy<>(() -> strictJson(method, codecs));
+		this.strictJson = new Lazy<>(() -> httpJson(method, codecs, LazyFormat::strict));
+		this.lenientJson = new Lazy<>(() -> httpJson(method, codecs, LazyFormat::format));
 		boolean builtIn = method.route().startsWith(Contract.BUILT_IN);
 		if (!builtIn) {
 			this.first.get();
@@ -77,6 +81,7 @@ public final class MethodCodecs {
 		}
 		if (KotlinDetector.isKotlinReflectPresent() && !builtIn) {
 			this.strictJson.get();
+			this.lenientJson.get();
 		}
 	}
 
@@ -89,11 +94,12 @@ public final class MethodCodecs {
 		}
 	}
 
-	// An application's own format for JSON has no strict variant
-	private Preparation strictJson(ContractMethod method, List<PayloadCodec> codecs) {
+	// An application's own format for JSON has no variants for HTTP
+	private Preparation httpJson(ContractMethod method, List<PayloadCodec> codecs,
+			Function<LazyFormat, Lazy<? extends DefaultFormat>> variant) {
 		for (PayloadCodec codec : codecs) {
-			if (codec instanceof LazyFormat json) {
-				return prepare(method, json.strict().get());
+			if (codec instanceof LazyFormat json && variant.apply(json).get() instanceof JacksonPayloadCodec format) {
+				return prepare(method, format.overHttp());
 			}
 		}
 		return new Preparation(known(PayloadCodecs.JSON), null);
@@ -154,8 +160,11 @@ public final class MethodCodecs {
 	 * than UTF-8
 	 */
 	public @Nullable MethodCodec find(String mimeType) {
-		MethodCodec codec = mimeType.equals(PayloadCodecs.STRICT_JSON) ? this.strictJson.get().codec()
-				: known(mimeType);
+		MethodCodec codec = switch (mimeType) {
+			case PayloadCodecs.STRICT_JSON -> this.strictJson.get().codec();
+			case PayloadCodecs.LENIENT_JSON -> this.lenientJson.get().codec();
+			default -> known(mimeType);
+		};
 		if (codec != null) {
 			return codec;
 		}

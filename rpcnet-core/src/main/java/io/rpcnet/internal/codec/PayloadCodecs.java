@@ -48,6 +48,9 @@ public final class PayloadCodecs {
 	 */
 	public static final String STRICT_JSON = JSON + ";strict=true";
 
+	/** The MIME type that the HTTP gateway sends instead, if it is lenient. */
+	public static final String LENIENT_JSON = JSON + ";strict=false";
+
 	/** The MIME type of protobuf messages. */
 	public static final String PROTOBUF = "application/protobuf";
 

@@ -28,7 +28,6 @@ import tools.jackson.databind.exc.InvalidDefinitionException;
 import io.rpcnet.internal.codec.jackson.FieldNames;
 import io.rpcnet.internal.codec.jackson.OrderedCollections;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
-import io.rpcnet.internal.codec.jackson.UnknownConstants;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.codec.jackson.time.LegacyTime;
@@ -114,7 +113,7 @@ final class UnusableTypes {
 
 	// A module or an annotation that can create values replaces these deserializers
 	private @Nullable String find(@Nullable ValueDeserializer<?> deserializer, JavaType type) {
-		if (deserializer instanceof OrderedCollections.Deserializer || deserializer instanceof UnknownConstants.Keys) {
+		if (deserializer instanceof OrderedCollections.Deserializer) {
 			return find(deserializer.getDelegatee(), type);
 		}
 		if (deserializer instanceof StdConvertingDeserializer && type.containedTypeCount() == 1

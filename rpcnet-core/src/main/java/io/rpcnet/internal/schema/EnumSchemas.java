@@ -11,10 +11,10 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.deser.jdk.EnumDeserializer;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.node.ObjectNode;
 
-import io.rpcnet.internal.codec.jackson.UnknownConstants;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 
 /**
@@ -88,7 +88,7 @@ final class EnumSchemas {
 		}
 		// A @JsonCreator or a custom deserializer may accept other spellings
 		if (definition.has("type")
-				&& !UnknownConstants.isStandard(context.findContextualValueDeserializer(type, null))) {
+				&& !(context.findContextualValueDeserializer(type, null) instanceof EnumDeserializer)) {
 			definition.putObject(Keywords.ACCEPTS)
 				.set("type", definition.get("type"))
 				.set("examples", definition.get("enum"));

@@ -35,6 +35,8 @@ import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.Timeouts;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.PayloadCodec;
@@ -47,6 +49,7 @@ import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.transport.ServerProperties;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
@@ -143,10 +146,43 @@ class ApplicationJacksonTests {
 				new MockEnvironment().withProperty("spring.data.web.pageable.default-page-size", "5"));
 		this.beans.addBean("limit",
 				(PageableHandlerMethodArgumentResolverCustomizer) (resolver) -> resolver.setMaxPageSize(10));
-		MethodCodec codec = codec(Pages.class, PayloadCodecs.CBOR);
-		Object[] arguments = { null, PageRequest.of(1, 1000) };
-		codec.arguments().decode(codec.arguments().encode(arguments), codec.arguments().form(), arguments);
-		assertThat(arguments).containsExactly(PageRequest.of(0, 5), PageRequest.of(1, 10));
+		assertThat(sendPage(PayloadCodecs.CBOR, PageRequest.of(1, 10))).containsExactly(PageRequest.of(0, 5),
+				PageRequest.of(1, 10));
+		assertPageIsRejected(PayloadCodecs.CBOR, PageRequest.of(1, 11), 10);
+		assertPageIsRejected(PayloadCodecs.CBOR, Pageable.unpaged(), 10);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { PayloadCodecs.CBOR, PayloadCodecs.JSON })
+	void pageHasNoLimitByDefault(String format) {
+		// As Spring Boot does
+		this.beans.addBean("limit",
+				(PageableHandlerMethodArgumentResolverCustomizer) (resolver) -> resolver.setMaxPageSize(2000));
+		assertThat(sendPage(format, PageRequest.of(1, 3000))).endsWith(PageRequest.of(1, 3000));
+		assertThat(sendPage(format, Pageable.unpaged())).endsWith(Pageable.unpaged());
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { PayloadCodecs.STRICT_JSON, PayloadCodecs.LENIENT_JSON })
+	void pageOverHttpHasALimitThatCanBeRaised(String format) {
+		assertPageIsRejected(format, PageRequest.of(0, 2001), 2000);
+		assertPageIsRejected(format, Pageable.unpaged(), 2000);
+		this.beans.addBean("environment",
+				new MockEnvironment().withProperty("spring.data.web.pageable.max-page-size", "3000"));
+		assertThat(sendPage(format, PageRequest.of(1, 3000))).endsWith(PageRequest.of(1, 3000));
+	}
+
+	private void assertPageIsRejected(String format, Pageable page, int limit) {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> sendPage(format, page))
+			.withMessageContainingAll("limited to " + limit, "rpcnet.serialization.max-page-size")
+			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.INVALID_ARGUMENT));
+	}
+
+	private Object[] sendPage(String format, Pageable page) {
+		ArgumentsCodec codec = codec(Pages.class, format).arguments();
+		Object[] arguments = { null, page };
+		codec.decode(codec.encode(arguments), codec.form(), arguments);
+		return arguments;
 	}
 
 	@Test

@@ -57,7 +57,7 @@ class CborEquivalenceTests {
 	private static final ObjectMapper mapper = Format.cbor().mapper();
 
 	private static final JacksonFormat format = new JacksonFormat(PayloadCodecs.CBOR, mapper, CborTags::requireFew,
-			PayloadNames.NONE, ApplicationJackson.none(), () -> mapper);
+			PayloadNames.NONE, ApplicationJackson.none(), () -> mapper, false);
 
 	private static final String LONG = "long text ".repeat(1000);
 

@@ -213,10 +213,6 @@ final class ControllerParameterFeatures {
 			return Stream.empty();
 		}
 		Class<?> type = parameter.nestedIfOptional().getNestedParameterType();
-		if (type.isEnum()) {
-			return Stream.of(Difference.ofParameter(scope, parameter.getParameter(), "unknown",
-					"is absent if the caller sends an unknown constant, which HTTP rejects", Replacement.ABSENCE));
-		}
 		if (HttpParameters.isList(type) && !HttpParameters.hasDefault(query)) {
 			return Stream.of(Difference.ofParameter(scope, parameter.getParameter(), "empty",
 					"is empty instead of absent if the caller sends no elements", Replacement.ABSENCE));

@@ -55,8 +55,7 @@ public enum FuzzTarget {
 	/**
 	 * What a member says.
 	 */
-	GOSSIP(GossipFuzzTarget.class, GossipFuzzTarget::fuzzerTestOneInput, 4096,
-			"io.rpcnet.internal.**:io.scalecube.**");
+	GOSSIP(GossipFuzzTarget.class, GossipFuzzTarget::fuzzerTestOneInput, 4096, "io.rpcnet.internal.**:io.scalecube.**");
 
 	private final Class<?> type;
 

@@ -13,8 +13,6 @@ import org.slf4j.LoggerFactory;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.codec.ArgumentsCodec;
-import io.rpcnet.internal.codec.jackson.BinaryAsText;
-import io.rpcnet.internal.codec.jackson.UnknownConstants;
 
 /**
  * Hears what is logged while inputs are taken: an input may make one line of log, and an
@@ -24,8 +22,7 @@ public final class LogWatch extends AppenderBase<ILoggingEvent> {
 
 	/** The loggers that limit their own warnings, however many inputs there are. */
 	private static final Set<String> RATE_LIMITED = Set.of(DroppedOneWayCalls.class.getName(),
-			"io.rpcnet.internal.codec.RenamedFields", UnknownConstants.class.getName(), BinaryAsText.class.getName(),
-			ArgumentsCodec.class.getName());
+			"io.rpcnet.internal.codec.RenamedFields", ArgumentsCodec.class.getName());
 
 	private final List<String> lines = new ArrayList<>();
 

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.codec.jackson;
 
 import java.util.List;
+import java.util.UUID;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
@@ -25,6 +27,7 @@ import tools.jackson.databind.type.LogicalType;
 import io.rpcnet.internal.codec.stream.BoundedNamesJsonFactory;
 import io.rpcnet.internal.codec.stream.JacksonBuffers;
 import io.rpcnet.internal.codec.stream.WellFormedText;
+import io.rpcnet.internal.codec.stream.WideIntegerCborFactory;
 import io.rpcnet.internal.shaded.cbor.CBORFactory;
 import io.rpcnet.internal.shaded.cbor.CBORMapper;
 import io.rpcnet.internal.shaded.cbor.CBORReadFeature;
@@ -43,13 +46,18 @@ public final class JacksonMappers {
 
 	public static ObjectMapper cbor(List<JacksonModule> modules) {
 		// Writes half of a surrogate pair as U+FFFD
-		CBORFactory factory = bounded(CBORFactory.builder()).enable(CBORWriteFeature.LENIENT_UTF_ENCODING).build();
+		CBORFactory factory = new WideIntegerCborFactory(
+				bounded(CBORFactory.builder()).enable(CBORWriteFeature.LENIENT_UTF_ENCODING));
 		// JavaScript clients send undefined fields, which count as missing
 		CBORMapper.Builder builder = CBORMapper.builder(factory)
 			.disable(CBORReadFeature.READ_UNDEFINED_AS_EMBEDDED_OBJECT);
+		// A receiver that declares another type could not tell a UUID from other bytes
+		builder.withConfigOverride(UUID.class,
+				(uuid) -> uuid.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)));
 		PayloadModule payloads = new PayloadModule();
 		payloads.addSerializer(new LongTextSerializer());
-		return configured(builder, modules, payloads.setSerializerModifier(new UntypedObjects())).build();
+		payloads.addSerializer(Long.class, new UntypedLongSerializer());
+		return configured(builder, modules, payloads).build();
 	}
 
 	public static ObjectMapper json(List<JacksonModule> modules) {
@@ -92,14 +100,14 @@ public final class JacksonMappers {
 			// PayloadModule makes this harmless for getters that compute a collection
 			.enable(MapperFeature.USE_GETTERS_AS_SETTERS)
 			.addHandler(new UnknownFields())
+			.addHandler(new MissingConstantHandler())
 			.withCoercionConfig(LogicalType.Integer, JacksonMappers::requireContent)
 			.withCoercionConfig(LogicalType.Float, JacksonMappers::requireContent)
 			.withCoercionConfig(LogicalType.Boolean, JacksonMappers::requireContent)
 			.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 					DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 			.enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-			.enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE,
-					EnumFeature.READ_UNKNOWN_ENUM_VALUES_AS_NULL, EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
+			.enable(EnumFeature.READ_UNKNOWN_ENUM_VALUES_USING_DEFAULT_VALUE, EnumFeature.FAIL_ON_NUMBERS_FOR_ENUMS)
 			// A time keeps the offset and the zone that it was sent with
 			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
 			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);

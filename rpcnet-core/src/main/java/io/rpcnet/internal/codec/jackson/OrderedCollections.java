@@ -58,7 +58,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyCollectionDeserializer(DeserializationConfig config, CollectionType type,
 			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-		if (!isStandard(deserializer) || !sorts(type, description.getBeanClass())) {
+		if (!Libraries.contain(deserializer.getClass()) || !sorts(type, description.getBeanClass())) {
 			return deserializer;
 		}
 		JavaType element = type.getContentType();
@@ -72,7 +72,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 	@Override
 	public ValueDeserializer<?> modifyMapDeserializer(DeserializationConfig config, MapType type,
 			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
-		if (!isStandard(deserializer) || !sorts(type, description.getBeanClass())) {
+		if (!Libraries.contain(deserializer.getClass()) || !sorts(type, description.getBeanClass())) {
 			return deserializer;
 		}
 		JavaType key = type.getKeyType();
@@ -81,12 +81,6 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			.withKeyType(key)
 			.withContentType(type.getContentType());
 		return new Deserializer(deserializer, type, linked, null, null);
-	}
-
-	// EnumSetModifier extends or wraps Jackson's deserializers
-	private static boolean isStandard(ValueDeserializer<?> deserializer) {
-		return Libraries.contain(deserializer.getClass()) || deserializer instanceof UnknownConstants.Keys
-				|| deserializer.getClass().getEnclosingClass() == EnumSetModifier.class;
 	}
 
 	/**
@@ -179,8 +173,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			// A collection without a setter is filled, and keeps its comparator
 			boolean buffered = ComparatorMarks.isBuffered(parser, context)
 					&& !GetterOnlyCollections.fills(this.property);
-			// Jackson fails on keys that are not comparable, and
-			// on unknown enum constants
+			// Jackson fails on keys that are not comparable, and sorts enums
 			if (!marked && !buffered && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class)
 					&& !key.isEnumType()) {
 				return this._delegatee.deserialize(parser, context);
@@ -190,7 +183,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			if (read == null) {
 				return null;
 			}
-			Collection<?> keys = (read instanceof Map<?, ?> entries) ? knownKeys(entries) : (Collection<?>) read;
+			Collection<?> keys = (read instanceof Map<?, ?> entries) ? entries.keySet() : (Collection<?>) read;
 			if (!SORTED.contains(this.type.getRawClass())) {
 				return ArrivalOrder.isNatural(keys) ? ofEnums(read, key.getRawClass()) : read;
 			}
@@ -198,12 +191,6 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 				OrderedCollections.this.marks.warnOfBuffering(keys, this.type, this.property);
 			}
 			return sorted(read, (!marked && ArrivalOrder.areComparable(keys)) ? null : ArrivalOrder.of(keys));
-		}
-
-		// An unknown enum constant is read as null
-		private static Collection<?> knownKeys(Map<?, ?> entries) {
-			entries.remove(null);
-			return entries.keySet();
 		}
 
 		// Preferred where it has the same order: EnumSet.copyOf rejects

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.codec.jackson;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.core.env.Environment;
@@ -13,24 +15,24 @@ import io.rpcnet.internal.settings.PropertyChecks;
  * The sizes of the pages that handlers are asked for, by default those of controllers.
  *
  * @param standard the size if the caller sends none
- * @param max the limit
+ * @param max the limit, or null if there is none
  */
-public record PageSizes(int standard, int max) {
+public record PageSizes(int standard, @Nullable Integer max) {
 
 	public static final boolean SPRING_DATA_PRESENT = ClassUtils.isPresent("org.springframework.data.web.PagedModel",
 			PageSizes.class.getClassLoader());
 
 	/** As in Spring Data's web support. */
-	static final PageSizes DEFAULT = new PageSizes(20, 2000);
+	static final PageSizes DEFAULT = new PageSizes(20, null);
+
+	/** The limit of controllers, unless the application sets another. */
+	private static final int HTTP_MAX = 2000;
 
 	/** Return the sizes that the properties of Spring Data set. */
 	public static PageSizes of(@Nullable Environment environment) {
-		return (environment != null)
-				? new PageSizes(
-						environment.getProperty("spring.data.web.pageable.default-page-size", Integer.class,
-								DEFAULT.standard),
-						environment.getProperty("spring.data.web.pageable.max-page-size", Integer.class, DEFAULT.max))
-				: DEFAULT;
+		return (environment != null) ? new PageSizes(
+				environment.getProperty("spring.data.web.pageable.default-page-size", Integer.class, DEFAULT.standard),
+				environment.getProperty("spring.data.web.pageable.max-page-size", Integer.class)) : DEFAULT;
 	}
 
 	/** Return whether the classes that {@link #customizedBy} needs are present. */
@@ -46,7 +48,18 @@ public record PageSizes(int standard, int max) {
 
 	/** Apply the limit for RPC calls, or else that of controllers. */
 	public PageSizes limitedTo(@Nullable Integer ownMax) {
-		int max = (ownMax != null) ? PropertyChecks.positive(ownMax, "rpcnet.serialization.max-page-size") : this.max;
+		if (ownMax != null) {
+			return withMax(PropertyChecks.positive(ownMax, "rpcnet.serialization.max-page-size"));
+		}
+		return (this.max != null) ? withMax(this.max) : this;
+	}
+
+	/** Return the sizes for calls over HTTP, which always have a limit. */
+	public PageSizes overHttp() {
+		return (this.max != null) ? this : withMax(HTTP_MAX);
+	}
+
+	private PageSizes withMax(int max) {
 		return new PageSizes(Math.min(this.standard, max), max);
 	}
 
@@ -55,9 +68,11 @@ public record PageSizes(int standard, int max) {
 
 		private PageSizes customize(PageSizes sizes,
 				ObjectProvider<PageableHandlerMethodArgumentResolverCustomizer> customizers) {
-			setMaxPageSize(sizes.max);
+			int before = Objects.requireNonNullElse(sizes.max, HTTP_MAX);
+			setMaxPageSize(before);
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(this));
-			return new PageSizes(sizes.standard, getMaxPageSize());
+			// Spring Boot's own customizer sets the property or its default
+			return (getMaxPageSize() != before) ? new PageSizes(sizes.standard, getMaxPageSize()) : sizes;
 		}
 
 	}

@@ -24,9 +24,8 @@ import io.rpcnet.internal.codec.jackson.time.LegacyTimeDeserializers;
 import io.rpcnet.internal.codec.jackson.time.LegacyTimeSerializers;
 
 /**
- * Adds generic sealed types, sets of enums with unknown constants, and Netty buffers
- * inside other values. Such a buffer is binary data like a {@code byte[]}: copied, and
- * never released.
+ * Adds generic sealed types, and Netty buffers inside other values. Such a buffer is
+ * binary data like a {@code byte[]}: copied, and never released.
  */
 public final class PayloadModule extends SimpleModule {
 
@@ -34,8 +33,6 @@ public final class PayloadModule extends SimpleModule {
 		super("RpcNet payloads");
 		addSerializer(new Serializer());
 		addDeserializer(ByteBuf.class, new Deserializer());
-		setDeserializerModifier(new EnumSetModifier());
-		addSerializer(new UuidSerializer());
 		ExactTimes.addTo(this);
 		// Jackson applies modifiers to these only if a module provides them
 		addDeserializer(OptionalInt.class, new OptionalIntDeserializer());
@@ -45,12 +42,8 @@ public final class PayloadModule extends SimpleModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
-		// Modifiers run in reverse order: this one wraps what EnumSetModifier returns
 		new OrderedCollections().addTo(context);
 		super.setupModule(context);
-		if (context.tokenStreamFactory().canHandleBinaryNatively()) {
-			new BinaryAsText().addTo(context);
-		}
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());
 		context.addSerializerModifier(new SubclassWarnings());

@@ -12,7 +12,6 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonView;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 import org.springframework.data.domain.Page;
 import org.springframework.data.domain.PageImpl;
 import org.springframework.data.domain.PageRequest;
@@ -25,16 +24,11 @@ import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 
-import io.rpcnet.internal.log.WarningThrottle;
-
 /**
  * The models in which Spring Data's types are sent. Their properties are part of every
  * {@link JsonView}.
  */
 final class SpringDataModels {
-
-	private static final WarningThrottle warnings = new WarningThrottle(
-			LoggerFactory.getLogger(SpringDataModels.class));
 
 	private SpringDataModels() {
 	}
@@ -161,10 +155,12 @@ final class SpringDataModels {
 		Pageable toPageable(@Nullable PageSizes sizes) {
 			int requested = (this.size != null) ? this.size
 					: Objects.requireNonNullElse(sizes, PageSizes.DEFAULT).standard();
-			if (sizes != null && (this.unpaged || requested > sizes.max())) {
-				warnings.warn("A requested page was reduced to {} elements: {}", String.valueOf(sizes.max()),
-						"request smaller pages, or raise 'rpcnet.serialization.max-page-size'");
-				return request(this.page, sizes.max(), this.sort);
+			Integer max = (sizes != null) ? sizes.max() : null;
+			if (max != null && (this.unpaged || requested > max)) {
+				throw new RejectedValueException(
+						"the page size is limited to %d. Request smaller pages, or raise 'rpcnet.serialization.max-page-size' on the server"
+							.formatted(max),
+						Pageable.class);
 			}
 			return this.unpaged ? request(0, 0, this.sort)
 					: PageRequest.of(this.page, requested, SortOrder.toSort(this.sort));

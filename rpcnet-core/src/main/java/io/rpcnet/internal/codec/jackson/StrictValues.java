@@ -61,7 +61,7 @@ import io.rpcnet.internal.codec.jackson.support.Libraries;
 
 /**
  * Rejects the input that Jackson would turn into another value. Typed clients cannot send
- * most of it, and rely on unknown enum constants being read as null.
+ * most of it, and rely on the default constants of enums.
  */
 public final class StrictValues extends ValueDeserializerModifier {
 

@@ -74,7 +74,7 @@ class OrderedCollectionsTests {
 			assertThat(format.decode(type(declared, Integer.class), "[2, 3, 1]")).isInstanceOf(declared)
 				.hasToString("[1, 2, 3]");
 			assertThat(format.decode(type(declared, Object.class), "[2, 1]")).hasToString("[1, 2]");
-			assertThat(format.decode(type(declared, DayOfWeek.class), "[\"SUNDAY\", \"NEW\", \"MONDAY\"]"))
+			assertThat(format.decode(type(declared, DayOfWeek.class), "[\"SUNDAY\", \"MONDAY\"]"))
 				.hasToString("[MONDAY, SUNDAY]");
 		}
 	}
@@ -115,7 +115,7 @@ class OrderedCollectionsTests {
 	@EnumSource
 	void enumsInTheirNaturalOrderArriveInTheirOwnCollections(Format format) {
 		assertThat(format.decode(type(Set.class, DayOfWeek.class), "[]")).isInstanceOf(EnumSet.class);
-		assertThat(format.decode(type(Map.class, DayOfWeek.class, Integer.class), "{\"MONDAY\": 1, \"NEW\": 2}"))
+		assertThat(format.decode(type(Map.class, DayOfWeek.class, Integer.class), "{\"MONDAY\": 1}"))
 			.isInstanceOf(EnumMap.class)
 			.hasToString("{MONDAY=1}");
 	}

@@ -49,7 +49,7 @@ public final class OfferedContracts {
 				OfferedContract.logOmitted(entry, true);
 				versions.add(OfferedContract.of(entry, json));
 				routes.prepareFormat(contract,
-						settings.properties().lenient() ? PayloadCodecs.JSON : PayloadCodecs.STRICT_JSON);
+						settings.properties().lenient() ? PayloadCodecs.LENIENT_JSON : PayloadCodecs.STRICT_JSON);
 			}
 		}
 	}

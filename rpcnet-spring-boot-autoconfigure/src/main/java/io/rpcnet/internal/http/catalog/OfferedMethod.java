@@ -58,7 +58,8 @@ public record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, 
 		boolean idempotent = Boolean.TRUE.equals(entry.idempotent());
 		ArgumentForm form = ArgumentForm.of(names.size(), isRaw(entry.request()));
 		return new OfferedMethod(entry, Objects.requireNonNull(interaction(entry)), schemas,
-				new NamedArguments(parameters, json), new RouteMetadata(route, version, null, idempotent, form),
+				new NamedArguments(parameters, json),
+				new RouteMetadata(route, version, PayloadCodecs.LENIENT_JSON, idempotent, form),
 				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent, form),
 				isRaw(entry.response()));
 	}

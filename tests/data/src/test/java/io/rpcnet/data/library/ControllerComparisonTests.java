@@ -84,7 +84,7 @@ class ControllerComparisonTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0, 1", "1, 2", "7, 2", "0, 5000" })
+	@CsvSource({ "0, 1", "1, 2", "7, 2" })
 	void pagesAreEqual(int number, int size) throws Exception {
 		assertThat(List.of(tree(library.page(PageRequest.of(number, size))),
 				json(RPC + "page", "{'request':{'page':%d,'size':%d}}".formatted(number, size))))
@@ -93,8 +93,9 @@ class ControllerComparisonTests {
 	}
 
 	@Test
-	void unpagedRequestIsLimited() {
-		assertThat(library.page(Pageable.unpaged())).hasSize(2);
+	void requestAboveTheLimitOfControllersIsRejected() {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> library.page(Pageable.unpaged()))
+			.withMessageContaining("limited to 2.");
 	}
 
 	@Test

@@ -83,8 +83,6 @@ class SeparateInterfacesTests {
 						Bank/find.names.empty    empty instead of absent
 						Bank/find.names.commas   separate elements
 						Bank/find.kinds.commas   separate elements
-						Bank/due.first.unknown   unknown constant
-						Bank/due.second.unknown  unknown constant
 						""");
 	}
 

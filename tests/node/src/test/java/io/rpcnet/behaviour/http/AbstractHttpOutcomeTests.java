@@ -240,7 +240,7 @@ abstract class AbstractHttpOutcomeTests {
 	@Tag("slow")
 	void lenientNodeConvertsInput() {
 		assertThat(startGateway("--rpcnet.http.lenient=true").post(TILL + "/v1/order", """
-				{"size":"HUGE","count":1.5,"at":"2026","box":{"open":2,"open":"null","zone":"?",
+				{"count":1.5,"at":"2026","box":{"open":2,"open":"null","zone":"?",
 				"due":"2026-02-30","byByte":{"1":1,"01":2},"id":""}}""").body())
 			.isEqualTo("\"null 1 1970-01-01T00:33:46Z\"");
 	}

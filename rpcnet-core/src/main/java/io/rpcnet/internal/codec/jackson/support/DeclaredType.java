@@ -24,8 +24,10 @@ public final class DeclaredType {
 	 * Prepare to write payloads of a type.
 	 */
 	public static ObjectWriter writer(ObjectWriter writer, JavaType payload) {
-		// Jackson reads a Serializable like an Object, but would write it without content
-		JavaType type = payload.hasRawClass(Serializable.class) ? TypeFactory.unknownType() : payload;
+		// Jackson would write a Serializable without content, and
+		// a Number without the serializer of its class
+		boolean untyped = payload.hasRawClass(Serializable.class) || payload.hasRawClass(Number.class);
+		JavaType type = untyped ? TypeFactory.unknownType() : payload;
 		return writer.withAttribute(KEY, type).forType(type);
 	}
 
