@@ -27,8 +27,9 @@ import java.lang.annotation.Target;
  * }
  * </pre>
  *
- * The class name, the cause and the stack trace are never sent. The message is sent, also
- * in HTTP responses.
+ * The class name, the cause and the stack trace are never sent. The server logs a cause
+ * with the request id, at most once in ten seconds for each type. The message is sent,
+ * also in HTTP responses.
  * <h2>Declaring errors</h2>
  * <p>
  * The exception can be checked or unchecked. A method that returns a future, a

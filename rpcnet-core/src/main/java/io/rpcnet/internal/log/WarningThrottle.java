@@ -3,7 +3,9 @@ package io.rpcnet.internal.log;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /**
  * Logs a kind of warning at most once in ten seconds, so that a peer cannot fill the log.
@@ -35,20 +37,34 @@ public final class WarningThrottle {
 	 * @return false if the warning was suppressed
 	 */
 	public boolean warn(String message, Object subject, String reason) {
+		return warn(message, subject, reason, null);
+	}
+
+	/**
+	 * Log a warning in the same way, with a stack trace.
+	 * @param cause the exception, or null for none
+	 * @return false if the warning was suppressed
+	 */
+	public boolean warn(String message, Object subject, String reason, @Nullable Throwable cause) {
 		long now = System.nanoTime();
 		long due = this.next.get();
 		if (now - due < 0 || !this.next.compareAndSet(due, now + INTERVAL)) {
 			this.suppressed.incrementAndGet();
-			this.logger.atDebug()
-				.addArgument(() -> Printable.text(subject))
-				.addArgument(() -> Printable.text(reason))
-				.log(message);
+			log(Level.DEBUG, message, subject, reason, cause);
 			return false;
 		}
 		long before = this.suppressed.getAndSet(0);
-		this.logger.warn(message, Printable.text(subject),
-				Printable.text((before > 0) ? reason + " (" + before + " similar warnings suppressed)" : reason));
+		log(Level.WARN, message, subject,
+				(before > 0) ? reason + " (" + before + " similar warnings suppressed)" : reason, cause);
 		return true;
+	}
+
+	private void log(Level level, String message, Object subject, String reason, @Nullable Throwable cause) {
+		if (this.logger.isEnabledForLevel(level)) {
+			this.logger.atLevel(level)
+				.setCause((cause != null) ? Printable.thrown(cause) : null)
+				.log(message, Printable.text(subject), Printable.text(reason));
+		}
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.rpcnet.internal.server;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 
 import org.jspecify.annotations.Nullable;
@@ -32,13 +34,17 @@ import io.rpcnet.service.RpcExceptionMapper;
 /**
  * Maps the failure of a call to what the caller receives, and logs the details that it
  * does not receive. Used in the {@link CallScope} of the call.
+ *
+ * @param causes limits the log for each type of business error, so that a frequent one
+ * hides no other
  */
-public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages, WarningThrottle rejectedTasks) {
+public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages, WarningThrottle rejectedTasks,
+		Map<String, WarningThrottle> causes) {
 
 	private static final Logger logger = LoggerFactory.getLogger(FailureMapper.class);
 
 	public FailureMapper(List<RpcExceptionMapper> mappers, MessageSource messages) {
-		this(mappers, messages, new WarningThrottle(logger));
+		this(mappers, messages, new WarningThrottle(logger), new ConcurrentHashMap<>());
 	}
 
 	/**
@@ -52,7 +58,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		Throwable decoded = (called != null && isUndeclaredError(reason)) ? called.errors().decode(reason) : reason;
 		RpcException declared = (called != null) ? map(called.errors()::encode, decoded) : null;
 		if (declared != null) {
-			return declared;
+			return logCause(declared, decoded, call);
 		}
 		if (reason instanceof RpcException known && !isUndeclaredError(known)) {
 			// Before the call has begun, only this node can have rejected it
@@ -68,7 +74,19 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		if (mapped == null && called != null) {
 			mapped = map((thrown) -> mapAnnotated(thrown, called), reason);
 		}
-		return (mapped != null) ? mapped : mapUnexpected(described, call);
+		return (mapped != null) ? logCause(mapped, decoded, call) : mapUnexpected(described, call);
+	}
+
+	private RpcException logCause(RpcException mapped, Throwable thrown, MonitoredServerCall call) {
+		// A mapper may pass on the error of a nested call, which its own server has
+		// logged
+		Throwable cause = (mapped.isBusinessError() && mapped.getCause() == thrown) ? thrown.getCause() : null;
+		if (cause != null) {
+			this.causes.computeIfAbsent(mapped.type(), (type) -> new WarningThrottle(logger))
+				.warn("Call to '{}' failed with a business error whose cause is not sent: {}", call.route(),
+						"'" + mapped.type() + "', request id " + call.requestId(), cause);
+		}
+		return mapped;
 	}
 
 	// A nested call has failed with a business error that is in no contract
