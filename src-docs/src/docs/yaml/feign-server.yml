@@ -1,8 +1,6 @@
 rpcnet:
   server:
     port: 7945
-    handlers:
-      enforce-request-parameters: true
   cluster:
     enabled: false # keep the registry
 eureka:

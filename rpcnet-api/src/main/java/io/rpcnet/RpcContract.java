@@ -31,6 +31,11 @@ import java.lang.annotation.Target;
  * The application fails to start if two imported interfaces get the same name by
  * accident, such as {@code a.Types} and {@code b.Types}. Two interfaces with the same
  * explicit name are treated as copies of one contract.
+ * <p>
+ * A server rejects a call if both sides have different interfaces and neither declares
+ * the name, unless the service is a controller. The client then tries another node,
+ * except for a one-way call. A server also rejects a call whose parameters have the names
+ * of its own in another order, if both sides are compiled with {@code -parameters}.
  *
  * @since 0.1.0
  */

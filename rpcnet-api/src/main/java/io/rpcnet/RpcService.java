@@ -58,7 +58,8 @@ import org.springframework.stereotype.Component;
  * the event loop, whatever their size.</li>
  * <li>A coroutine carries the Reactor context, and the corresponding thread-locals are
  * set on each thread that runs it.</li>
- * <li>With {@code rpcnet.server.handlers.open-entity-manager}, the primary
+ * <li>With {@code rpcnet.server.handlers.open-entity-manager}, and by default in a
+ * controller with {@code spring.jpa.open-in-view}, the primary
  * {@code EntityManagerFactory} has an open {@code EntityManager} while a blocking handler
  * runs and its result or error is serialized, so entities stay managed between
  * transactions. Reactive and non-blocking handlers, and the stages of a future, have

@@ -55,7 +55,7 @@
  * A blocking handler runs on the request thread, within the limits of the handler pool.
  * It sees the request scope, the locale and the thread-locals of filters, except in a
  * one-way call, which outlives its request. Handler interceptors get the service's method
- * as a {@code HandlerMethod}. JPA's open-in-view does not apply, as over RSocket. Queued
+ * as a {@code HandlerMethod}. JPA's open-in-view applies only as over RSocket. Queued
  * calls and slow clients also hold request threads, so check
  * {@code server.tomcat.threads.max}.
  * <p>

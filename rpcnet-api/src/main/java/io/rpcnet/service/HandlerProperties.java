@@ -29,11 +29,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * contract's parameters if the application has a validator. Spring always validates a
  * service with '@Validated'.
  * @param openEntityManager Whether to keep a JPA 'EntityManager' open while a blocking
- * handler runs and its result is serialized. Defaults to false, with a warning if
- * 'spring.jpa.open-in-view' is active and a contract uses an entity, or a controller
- * implements it.
- * @param enforceRequestParameters Whether handlers apply 'required' and 'defaultValue' of
- * '@RequestParam', '@PathVariable' and similar annotations, as controllers do.
+ * handler runs and its result is serialized. By default, only controllers have one, if
+ * 'spring.jpa.open-in-view' is active.
  * @param adaptiveLimit Whether to limit a method while its calls pile up inside the
  * application, such as in a connection pool. The excess fails with a retryable
  * 'RESOURCE_EXHAUSTED'. Applies to virtual threads, futures, coroutines and reactive
@@ -44,7 +41,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("10000") int queueCapacity,
 		@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts,
 		@DefaultValue("true") boolean earlyRejection, @DefaultValue("true") boolean validateArguments,
-		@Nullable Boolean openEntityManager, boolean enforceRequestParameters, boolean adaptiveLimit) {
+		@Nullable Boolean openEntityManager, boolean adaptiveLimit) {
 
 	/**
 	 * Handler properties for one contract.

@@ -15,17 +15,20 @@ import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.migration.ExportedController;
 import io.rpcnet.internal.server.HandlerScope;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.server.route.ServiceMethod;
 
 /**
- * Reads {@code rpcnet.server.handlers.open-entity-manager}.
+ * Reads {@code rpcnet.server.handlers.open-entity-manager}. Without it, controllers
+ * follow open-in-view.
  *
- * @param openInView whether controllers have an open entity manager
+ * @param openInView whether controllers have an open entity manager over HTTP
  * @param entityManager creates the scope, or returns null without a unique factory
  */
 record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> entityManager) {
@@ -34,38 +37,37 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 
 	private static final String PROPERTY = "rpcnet.server.handlers.open-entity-manager";
 
-	private static final String ENTITY = "jakarta.persistence.Entity";
-
-	/** Return the scope of blocking handlers, or null if they have none. */
+	/**
+	 * Enable the scope for the blocking handlers that need it.
+	 * @return the scope, or null if no handler has it
+	 */
 	@Nullable HandlerScope read(HandlerProperties properties, RouteTable routes) {
 		Boolean open = properties.openEntityManager();
-		List<ContractMethod> methods = routes.contracts()
-			.stream()
-			.flatMap((contract) -> contract.methods().stream())
-			.toList();
-		if (open == null && this.openInView) {
-			warnAboutOpenInView(routes, methods);
-		}
-		if (open == null || !open) {
+		if (!((open != null) ? open : this.openInView)) {
 			return null;
 		}
+		List<Contract> contracts = (open != null) ? routes.contracts()
+				: ExportedController.allOf(routes).stream().map(ExportedController::contract).toList();
 		HandlerScope scope = this.entityManager.get();
-		if (scope == null) {
-			throw new InvalidConfigurationPropertyValueException(PROPERTY, true,
-					"It needs a single or primary EntityManagerFactory bean, as from spring-boot-starter-data-jpa.");
+		if (scope == null && (open != null || !contracts.isEmpty())) {
+			throw new InvalidConfigurationPropertyValueException(PROPERTY, open,
+					"An open EntityManager for RPC calls needs a single or primary EntityManagerFactory bean, "
+							+ "as from spring-boot-starter-data-jpa. Declare one, or set the property to false.");
 		}
-		methods.forEach(HandlerScopeReader::warnIfLate);
+		contracts.stream().flatMap(routes::methods).forEach(ServiceMethod::enableScope);
+		routes.applicationMethods().forEach(HandlerScopeReader::warnIfLazy);
 		return scope;
 	}
 
-	private static void warnIfLate(ContractMethod method) {
-		if (method.result().style() != ResultStyle.PLAIN
-				&& PayloadCodecs.classesIn(Stream.ofNullable(method.resultType()))
-					.anyMatch(HandlerScopeReader::isLazy)) {
+	private static void warnIfLazy(ServiceMethod handler) {
+		ContractMethod method = handler.contractMethod();
+		boolean coverable = handler.mayBlock() && method.result().style() == ResultStyle.PLAIN;
+		if (!(coverable && handler.isScoped()) && PayloadCodecs.classesIn(Stream.ofNullable(method.resultType()))
+			.anyMatch(HandlerScopeReader::isLazy)) {
 			StartupWarning.LAZY_ENTITY.reportFor(method.service(), logger,
-					"'{}' returns entities with lazy associations, but '{}' does not cover streams and asynchronous results. "
-							+ "Calls will fail unless the handler loads the associations. Return a plain value or a List, or records",
-					method.route(), PROPERTY);
+					"'{}' returns entities with lazy associations, so calls will fail unless the handler loads them. Return records, or {}",
+					method.route(),
+					coverable ? "set '" + PROPERTY + "' to true" : "a plain value or a List from a blocking handler");
 		}
 	}
 
@@ -76,27 +78,6 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 			.filter((member) -> !member.isAnnotationPresent(JsonIgnore.class))
 			.flatMap((member) -> MergedAnnotations.from(member).stream())
 			.anyMatch((annotation) -> annotation.getValue("fetch").map(String::valueOf).orElse("").equals("LAZY"));
-	}
-
-	private static void warnAboutOpenInView(RouteTable routes, List<ContractMethod> methods) {
-		List<String> entities = PayloadCodecs
-			.classesIn(methods.stream().flatMap((method) -> method.payloadTypes().stream()))
-			.filter((type) -> MergedAnnotations.from(type).isPresent(ENTITY))
-			.map(Class::getName)
-			.distinct()
-			.sorted()
-			.toList();
-		String advice = "Outside a transaction, handlers cannot load lazy associations, and their changes to entities are lost. "
-				+ "Set '" + PROPERTY + "' to true for the behavior of controllers, or to false to remove this warning";
-		if (!entities.isEmpty()) {
-			StartupWarning.LAZY_ENTITY.report(logger,
-					"RPC contracts use the entities {}, but open-in-view applies only to controllers. {}", entities,
-					advice);
-		}
-		else if (!ExportedController.allOf(routes).isEmpty()) {
-			StartupWarning.LAZY_ENTITY.report(logger,
-					"Controllers handle RPC calls, but open-in-view applies only to their HTTP requests. {}", advice);
-		}
 	}
 
 }

@@ -35,6 +35,8 @@ public final class MethodAwareSelector implements NodeSelector {
 
 	private final NodeMethod method;
 
+	private final long signature;
+
 	private final boolean oneWay;
 
 	private volatile Unfit unfit = new Unfit(-1, Set.of());
@@ -44,12 +46,14 @@ public final class MethodAwareSelector implements NodeSelector {
 	 * @param nodes finds a node for calls of the contract
 	 * @param route the route, {@code Contract.method}
 	 * @param version the version of the contract, or 0 for any
+	 * @param signature the signature of the caller, or 0 for none
 	 * @param oneWay whether the caller gets no response
 	 */
-	public MethodAwareSelector(NodeSelector nodes, String route, int version, boolean oneWay) {
+	public MethodAwareSelector(NodeSelector nodes, String route, int version, long signature, boolean oneWay) {
 		this.nodes = nodes;
 		this.workers = nodes.workers();
 		this.method = new NodeMethod(route, version);
+		this.signature = signature;
 		this.oneWay = oneWay;
 	}
 
@@ -116,7 +120,8 @@ public final class MethodAwareSelector implements NodeSelector {
 		}
 		KnownMethods known = candidate.methods();
 		return !this.workers.exports(candidate.node(), this.method.version())
-				|| (known != null && known.isMissing(this.method)) || (this.oneWay && isUnsure(candidate));
+				|| (known != null && known.isMissing(this.method, this.signature))
+				|| (this.oneWay && isUnsure(candidate));
 	}
 
 	private static Mono<Void> ask(NodeConnection candidate) {
@@ -159,7 +164,7 @@ public final class MethodAwareSelector implements NodeSelector {
 			ask(called);
 		}
 		else {
-			known.reject(this.method);
+			known.reject(this.method, this.signature);
 		}
 		return this.workers.candidates().all().stream().anyMatch(this::isFit) ? Mono.empty()
 				: findFit(Map.of(), called);

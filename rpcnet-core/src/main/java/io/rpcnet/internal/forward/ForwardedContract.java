@@ -102,7 +102,7 @@ final class ForwardedContract {
 	private Supplier<ClientMethod.Policy> policy(CallMetadata request, @Nullable String dataMimeType) {
 		boolean repeatable = request.repeatable();
 		RouteMetadata metadata = new RouteMetadata(request.route(), request.version(), dataMimeType, repeatable,
-				request.arguments());
+				request.arguments(), request.signature());
 		return this.settings.derive((current) -> {
 			RetryPolicy retry = current.contract(workers().contract()).retry();
 			return new ClientMethod.Policy(new CallSettings(Duration.ZERO, "", false, Map.of(),
@@ -118,7 +118,7 @@ final class ForwardedContract {
 			MethodCodec codec) {
 		return ClientMethod.forwarded(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, request.route(),
-						request.version(), interaction == Interaction.FIRE_AND_FORGET),
+						request.version(), request.signature(), interaction == Interaction.FIRE_AND_FORGET),
 				policy(request, dataMimeType), Objects.requireNonNull(this.monitors.get(interaction)), this.tracer,
 				this.vouchers, this.budget);
 	}

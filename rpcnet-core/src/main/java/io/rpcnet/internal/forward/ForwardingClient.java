@@ -47,7 +47,10 @@ public final class ForwardingClient implements AutoCloseable {
 
 	private static final int MAX_ROUTES = 1000;
 
-	/** The most combinations of version, format and interaction kept for a route. */
+	/**
+	 * The most combinations of version, format, signature and interaction kept for a
+	 * route.
+	 */
 	private static final int MAX_VARIANTS = 16;
 
 	/** Stands for all contracts that no member has exported. */
@@ -210,7 +213,8 @@ public final class ForwardingClient implements AutoCloseable {
 				Objects.requireNonNull(this.codecs.get(interaction)));
 		if (exported && (this.routes.size() < MAX_ROUTES || knows(route))) {
 			Variant added = new Variant(version, request.metadata().fromRegion(), request.metadata().repeatable(),
-					request.metadata().arguments(), dataMimeType, interaction, contract, prepared);
+					request.metadata().arguments(), request.metadata().signature(), dataMimeType, interaction, contract,
+					prepared);
 			this.routes.merge(route, new Variant[] { added }, (known, single) -> (known.length < MAX_VARIANTS)
 					? ObjectUtils.addObjectToArray(known, added) : known);
 		}
@@ -262,12 +266,13 @@ public final class ForwardingClient implements AutoCloseable {
 	 * @param fromRegion whether the requests come from another region
 	 * @param repeatable whether the requests may be sent to several nodes
 	 * @param arguments how the requests carry their arguments
+	 * @param signature the signature of their caller
 	 * @param dataMimeType the format of the payloads
 	 * @param interaction the interaction of the request
 	 * @param contract the contract of the route
 	 * @param method sends the requests
 	 */
-	private record Variant(int version, boolean fromRegion, boolean repeatable, ArgumentForm arguments,
+	private record Variant(int version, boolean fromRegion, boolean repeatable, ArgumentForm arguments, long signature,
 			String dataMimeType, Interaction interaction, ForwardedContract contract, ClientMethod method) {
 
 		boolean fits(ForwardedRequest request, Interaction requested) {
@@ -275,6 +280,7 @@ public final class ForwardingClient implements AutoCloseable {
 					&& this.fromRegion == request.metadata().fromRegion()
 					&& this.repeatable == request.metadata().repeatable()
 					&& this.arguments == request.metadata().arguments()
+					&& this.signature == request.metadata().signature()
 					&& this.dataMimeType.equals(request.dataMimeType());
 		}
 

@@ -227,8 +227,8 @@ public enum StartupWarning {
 	INEFFECTIVE_PROPERTY,
 
 	/**
-	 * A service uses JPA entities, but its handlers cannot load lazy associations outside
-	 * a transaction.
+	 * A method returns JPA entities, and its calls fail unless the handler has loaded
+	 * their lazy associations.
 	 * <p>
 	 * Fix: Return records, or set {@code rpcnet.server.handlers.open-entity-manager} to
 	 * {@code true}. For a stream or an asynchronous result, load the associations in the
@@ -332,14 +332,6 @@ public enum StartupWarning {
 	 * dependency {@code spring-boot-reactor}.
 	 */
 	RELAY_FROM_THREAD,
-
-	/**
-	 * Over RPC, a required {@code @RequestParam} may be null or empty, and its
-	 * {@code defaultValue} is ignored.
-	 * <p>
-	 * Fix: Set {@code rpcnet.server.handlers.enforce-request-parameters} to {@code true}.
-	 */
-	REQUEST_PARAMETER,
 
 	/**
 	 * Access rules are not enforced, because {@code rpcnet.security.enforce} is

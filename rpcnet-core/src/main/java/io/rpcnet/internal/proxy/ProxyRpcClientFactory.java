@@ -47,6 +47,7 @@ import io.rpcnet.internal.client.settings.ContractSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.CallerSignature;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractNames;
@@ -213,11 +214,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 						method.route(), NonPublicResultCheck.rejection(type, method.javaMethod()).getMessage());
 			}
 			else {
-				methods
-					.put(method.name(),
-							method(method, contract.version(), new MethodAwareSelector(selector, method.route(),
-									contract.version(), method.interaction() == Interaction.FIRE_AND_FORGET), own,
-									budget));
+				methods.put(method.name(), method(contract, method, selector, own, budget));
 			}
 		}
 		this.connections.add(balancer);
@@ -229,21 +226,25 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				contract.renamedMethods(), this.fallbacks.apply(type), this.warnings);
 	}
 
-	private ClientMethod method(ContractMethod method, int version, NodeSelector selector, ContractSettings own,
+	private ClientMethod method(Contract called, ContractMethod method, NodeSelector nodes, ContractSettings own,
 			RetryBudget budget) {
 		MethodCodec codec = new MethodCodecs(method, this.formats, this.listed, null).preferred(own.dataMimeType());
 		codec.check(Side.CLIENT, method.route());
 		own.checkUpload(method);
 		boolean fixed = !own.addresses().isEmpty();
 		String contract = method.service();
-		return new ClientMethod(method, version, codec, selector, policy(method, version, codec, Map.of()),
+		int version = called.version();
+		long signature = CallerSignature.of(called.type(), method);
+		NodeSelector selector = new MethodAwareSelector(nodes, method.route(), version, signature,
+				method.interaction() == Interaction.FIRE_AND_FORGET);
+		return new ClientMethod(method, version, codec, selector, policy(method, version, signature, codec, Map.of()),
 				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract, fixed),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings());
 	}
 
-	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, MethodCodec codec,
+	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, long signature, MethodCodec codec,
 			Map<String, String> chosen) {
 		ContractSettings own = this.settings.contract(method.service());
 		String announced = own.addresses().isEmpty() ? this.settings.dataMimeType() : own.dataMimeType();
@@ -252,7 +253,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		return this.policies.derive((current) -> {
 			CallSettings settings = current.contract(method.service()).of(method, chosen).withTags(tags);
 			return new ClientMethod.Policy(settings, new RouteMetadata(method.route(), version, mimeType,
-					settings.retry().allowsRetries(), codec.arguments().form()));
+					settings.retry().allowsRetries(), codec.arguments().form(), signature));
 		});
 	}
 
@@ -265,8 +266,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 					"Remove the tags of @RpcClient, or the addresses of '%s' under 'rpcnet.client.contracts'."
 						.formatted(plain.name()));
 		}
-		return plain
-			.with((method) -> method.with(policy(method.contractMethod(), method.version(), method.codec(), tags)));
+		return plain.with((method) -> method.with(policy(method.contractMethod(), method.version(),
+				CallerSignature.of(plain.type(), method.contractMethod()), method.codec(), tags)));
 	}
 
 	/**

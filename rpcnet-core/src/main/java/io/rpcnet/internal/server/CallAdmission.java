@@ -1,6 +1,7 @@
 package io.rpcnet.internal.server;
 
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -91,7 +92,8 @@ final class CallAdmission {
 
 	/**
 	 * Find the method that a request calls.
-	 * @throws RpcException if the request names no route, or one that does not exist
+	 * @throws RpcException if the request names no route, or one that does not exist for
+	 * its caller
 	 */
 	ServiceMethod method(CallMetadata request) {
 		String route = request.route();
@@ -103,14 +105,42 @@ final class CallAdmission {
 		if (found == null) {
 			throw NotExecutedException.withoutMethod(missing(route, request.version()));
 		}
+		if (found.signature().isOtherInterface(request.signature())) {
+			throw NotExecutedException.withoutMethod(namesake(found.contractMethod().service()));
+		}
 		return found;
 	}
 
-	private String missing(String route, int version) {
+	private String namesake(String contract) {
+		return ("The caller and %1$s have different interfaces with the simple name '%2$s'. "
+				+ "If they are different contracts, give each a unique name with @RpcContract(name = …). "
+				+ "If one is a copy of the other, or has moved, add @RpcContract(name = \"%2$s\") to it.")
+			.formatted(node(), contract);
+	}
+
+	/**
+	 * Check the order of the parameters. Call after the admission, because the failure
+	 * discloses their names.
+	 * @throws RpcException if the caller declares them in another order
+	 */
+	void checkParameters(ServiceMethod method, CallMetadata request) {
+		List<String> expected = method.signature().expectedOrder(request.signature());
+		if (expected != null) {
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
+					("The caller declares the parameters of '%s' in another order than %s, but arguments are passed by position. "
+							+ "Declare them in the order (%s).")
+						.formatted(request.route(), node(), String.join(", ", expected)));
+		}
+	}
+
+	private String node() {
 		String node = this.label.label();
+		return (node != null) ? "node '" + node + "'" : "this node";
+	}
+
+	private String missing(String route, int version) {
 		return "Route '%s' does not exist%s on %s.%s".formatted(Printable.text(route),
-				(version == 0) ? "" : " in version " + version, (node != null) ? "node '" + node + "'" : "this node",
-				hint(route));
+				(version == 0) ? "" : " in version " + version, node(), hint(route));
 	}
 
 	private String hint(String route) {

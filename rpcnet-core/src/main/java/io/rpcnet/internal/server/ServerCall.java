@@ -26,7 +26,6 @@ import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.context.CallerContexts;
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
@@ -133,6 +132,9 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		if (read.remainingMillis() == 0) {
 			throw deadlineExceeded();
 		}
+		if (this.admitted) {
+			this.admission.checkParameters(found, read);
+		}
 		recordRequest(payload.data());
 		begin();
 		return this.admitted;
@@ -183,6 +185,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 			this.caller = known;
 			this.admitted = true;
 			this.context = context(labels(), read);
+			this.admission.checkParameters(serviceMethod(), read);
 		}).flux();
 		Duration remaining = context().remaining();
 		return ((remaining != null) ? Deadlines.limit(verified, remaining, this::deadlineExceeded) : verified).then();
@@ -412,7 +415,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** Return what runs the handler within its scope, or null if it has none. */
 	@Nullable ScopedHandler scopedHandler() {
 		HandlerScope scope = this.runtime.scope();
-		if (scope != null && this.scoped == null && serviceMethod().mayBlock() && !Contract.isBuiltIn(route())) {
+		if (scope != null && this.scoped == null && serviceMethod().isScoped()) {
 			this.scoped = new ScopedHandler(this, scope);
 		}
 		return this.scoped;

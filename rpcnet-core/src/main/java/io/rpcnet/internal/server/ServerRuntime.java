@@ -27,7 +27,7 @@ import io.rpcnet.service.RpcServerInterceptor;
  * @param label returns the label of this node, or null when it has none
  * @param callers counts the calls of those who connect
  * @param dropped reports one-way calls that do not reach their handler
- * @param scope surrounds the application's blocking handlers, or null
+ * @param scope surrounds the blocking handlers that it is enabled for, or null
  */
 public record ServerRuntime(RouteTable routes, List<RpcServerInterceptor> interceptors, FailureMapper failures,
 		@Nullable CallTracer tracer, @Nullable CallGate gate, @Nullable CallerContexts contexts,

@@ -40,13 +40,16 @@ import io.rpcnet.RpcException;
  * @param defaultTimeout whether the remaining time of a one-way call is only the default,
  * and so does not limit a handler that has started
  * @param arguments how the request carries its arguments
+ * @param signature the hashes of the caller's interface and parameter names, or 0 for
+ * none
  * @see RouteMetadata
  * @see "RSocket extensions: Composite Metadata, Routing, Per-Stream Data MIME Types"
  */
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		long remainingMillis, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
-		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout, ArgumentForm arguments) {
+		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout, ArgumentForm arguments,
+		long signature) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.
@@ -75,6 +78,11 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 	static final int WELL_KNOWN = 0x80;
 
 	static final String VERSION_TAG = "v=";
+
+	static final String SIGNATURE_TAG = "s=";
+
+	/** The name of the tag, and 16 hexadecimal digits. */
+	static final int SIGNATURE_TAG_BYTES = 18;
 
 	static final char REPEATABLE_TAG = 'r';
 

@@ -3,6 +3,7 @@ package io.rpcnet.internal.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.Map;
 
 import io.rsocket.metadata.WellKnownMimeType;
@@ -76,6 +77,8 @@ final class CallMetadataReader {
 
 	private ArgumentForm arguments = ArgumentForm.UNKNOWN;
 
+	private long signature;
+
 	CallMetadataReader(byte[] bytes, RouteNames known) {
 		this.bytes = bytes;
 		this.known = known;
@@ -90,7 +93,7 @@ final class CallMetadataReader {
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remainingMillis,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
 				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.defaultTimeout,
-				this.arguments);
+				this.arguments, this.signature);
 	}
 
 	private int entry(int start, int end) {
@@ -194,8 +197,24 @@ final class CallMetadataReader {
 					&& this.arguments == ArgumentForm.NONE) {
 				this.arguments = ArgumentForm.ITEM;
 			}
+			else if (tagEnd - tag == CallMetadata.SIGNATURE_TAG_BYTES && this.bytes[tag] == 's'
+					&& this.bytes[tag + 1] == '=') {
+				this.signature = signature(tag + CallMetadata.SIGNATURE_TAG.length(), tagEnd);
+			}
 			position = tagEnd;
 		}
+	}
+
+	// Any other text is an unknown tag, and is ignored
+	private long signature(int from, int to) {
+		long value = 0;
+		for (int i = from; i < to; i++) {
+			if (!HexFormat.isHexDigit(unsigned(i))) {
+				return this.signature;
+			}
+			value = value << 4 | HexFormat.fromHexDigit(unsigned(i));
+		}
+		return value;
 	}
 
 	private boolean isVersion(int from, int to) {

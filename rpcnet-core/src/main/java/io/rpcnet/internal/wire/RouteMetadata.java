@@ -1,6 +1,7 @@
 package io.rpcnet.internal.wire;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -52,6 +53,8 @@ public final class RouteMetadata {
 
 	private final boolean repeatable;
 
+	private final long signature;
+
 	/** The common part: everything before the length of the call header. */
 	private final byte[] prefix;
 
@@ -62,7 +65,7 @@ public final class RouteMetadata {
 	 * @param dataMimeType the format of the payloads, or null for the connection's
 	 */
 	public RouteMetadata(String route, int version, @Nullable String dataMimeType) {
-		this(route, version, dataMimeType, false, ArgumentForm.UNKNOWN);
+		this(route, version, dataMimeType, false, ArgumentForm.UNKNOWN, 0);
 	}
 
 	/**
@@ -72,18 +75,22 @@ public final class RouteMetadata {
 	 * @param dataMimeType the format of the payloads, or null for the connection's
 	 * @param repeatable whether a director may send the requests to several nodes
 	 * @param arguments how the requests carry their arguments
+	 * @param signature the hashes of the caller's interface and parameter names, or 0 for
+	 * none
 	 */
 	public RouteMetadata(String route, int version, @Nullable String dataMimeType, boolean repeatable,
-			ArgumentForm arguments) {
+			ArgumentForm arguments, long signature) {
 		this.route = route;
 		this.version = version;
 		this.dataMimeType = dataMimeType;
 		this.repeatable = repeatable;
+		this.signature = signature;
 		ByteBuf out = Unpooled.buffer();
 		byte[] name = route.getBytes(StandardCharsets.UTF_8);
 		byte[] tag = (CallMetadata.VERSION_TAG + version).getBytes(StandardCharsets.US_ASCII);
 		int length = 1 + name.length + ((version > 0) ? 1 + tag.length : 0) + (repeatable ? 2 : 0)
-				+ ((arguments != ArgumentForm.UNKNOWN) ? arguments.tagsLength() : 0);
+				+ ((arguments != ArgumentForm.UNKNOWN) ? arguments.tagsLength() : 0)
+				+ ((signature != 0) ? 1 + CallMetadata.SIGNATURE_TAG_BYTES : 0);
 		out.writeByte(CallMetadata.WELL_KNOWN | CallMetadata.ROUTING).writeMedium(length);
 		out.writeByte(name.length).writeBytes(name);
 		if (version > 0) {
@@ -95,6 +102,11 @@ public final class RouteMetadata {
 		if (arguments != ArgumentForm.UNKNOWN) {
 			arguments.writeTags(out);
 		}
+		if (signature != 0) {
+			out.writeByte(CallMetadata.SIGNATURE_TAG_BYTES);
+			out.writeCharSequence(CallMetadata.SIGNATURE_TAG + HexFormat.of().toHexDigits(signature),
+					StandardCharsets.US_ASCII);
+		}
 		if (dataMimeType != null) {
 			writeDataMimeType(out, dataMimeType);
 		}
@@ -104,7 +116,8 @@ public final class RouteMetadata {
 
 	/** Return the metadata of requests to the same route that have another form. */
 	public RouteMetadata with(ArgumentForm arguments) {
-		return new RouteMetadata(this.route, this.version, this.dataMimeType, this.repeatable, arguments);
+		return new RouteMetadata(this.route, this.version, this.dataMimeType, this.repeatable, arguments,
+				this.signature);
 	}
 
 	private static void writeDataMimeType(ByteBuf out, String mimeType) {

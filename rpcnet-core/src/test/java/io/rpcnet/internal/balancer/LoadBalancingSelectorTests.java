@@ -107,7 +107,7 @@ class LoadBalancingSelectorTests {
 
 	@Test
 	void whenAOneWayCallWaitsForTheCatalogThenTheMessageSaysSo() {
-		MethodAwareSelector oneWay = new MethodAwareSelector(this.picker, "test.Awaited.send", 1, true);
+		MethodAwareSelector oneWay = new MethodAwareSelector(this.picker, "test.Awaited.send", 1, 0, true);
 		assertThat(oneWay.missing(Map.of())).contains("none is connected");
 		this.node.tryEmitValue(new OpenSocket());
 		this.picker.pickOrWait(Map.of(), Set.of(), null).block(SOON);
@@ -123,7 +123,8 @@ class LoadBalancingSelectorTests {
 		LoadBalancingSelector workers = new LoadBalancingSelector(AWAITED, connections, SOON, List.of());
 		connections.add(workers);
 		StepVerifier
-			.create(new MethodAwareSelector(workers, "test.Awaited.send", 1, true).pickOrWait(Map.of(), Set.of(), null))
+			.create(new MethodAwareSelector(workers, "test.Awaited.send", 1, 0, true).pickOrWait(Map.of(), Set.of(),
+					null))
 			.then(first::dispose)
 			.expectNextMatches(NodeConnection::isUsable)
 			.expectComplete()

@@ -40,11 +40,11 @@ class CallMetadataTests {
 
 	@Test
 	void whatIsWrittenIsRead() {
-		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true, ArgumentForm.VALUE).encode("id-1",
+		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true, ArgumentForm.VALUE, -2).encode("id-1",
 				1500, Map.of("text/x.tenant", "acme"));
-		assertThat(CallMetadata.decode(written))
-			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json", 1500, null, null, Map.of(),
-					Map.of("text/x.tenant", "acme"), null, null, null, false, false, true, false, ArgumentForm.VALUE));
+		assertThat(CallMetadata.decode(written)).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json",
+				1500, null, null, Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false, false, true,
+				false, ArgumentForm.VALUE, -2));
 	}
 
 	@Test
@@ -110,11 +110,49 @@ class CallMetadataTests {
 		assertThat(read.caller()).isNull();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "s=", "s=1", "s=0123456789abcdef0", "s=0123456789abcdeg", "s=-123456789abcdef",
+			"s=0123456789abcd\u00e9", "t=0123456789abcdef" })
+	void malformedSignatureIsIgnored(String tag) {
+		assertThat(withTag(tag).signature()).isZero();
+	}
+
+	@Test
+	void randomSignatureIsReadOnlyIfItIsWellFormed() {
+		Random random = new Random(42);
+		for (int round = 0; round < 20_000; round++) {
+			StringBuilder digits = new StringBuilder(HexFormat.of().toHexDigits(random.nextLong()));
+			int position = random.nextInt(16);
+			digits.replace(position, position + random.nextInt(3), Character.toString(random.nextInt(256)));
+			String text = digits.toString();
+			assertThat(withTag("s=" + text).signature())
+				.isEqualTo(text.matches("\\p{XDigit}{16}") ? Long.parseUnsignedLong(text, 16) : 0);
+		}
+	}
+
+	@Test
+	void markOfAnItemKeepsTheSignature() {
+		RouteMetadata signed = new RouteMetadata("a.B.c", 2, null, false, ArgumentForm.NONE, 7);
+		assertThat(CallMetadata.decode(signed.with(ArgumentForm.ITEM).encode("id-1", 1, Map.of())).signature())
+			.isEqualTo(7);
+	}
+
+	private static CallMetadata withTag(String tag) {
+		byte[] text = tag.getBytes(StandardCharsets.UTF_8);
+		return CallMetadata.decode(Unpooled.buffer()
+			.writeByte(CallMetadata.WELL_KNOWN | CallMetadata.ROUTING)
+			.writeMedium(3 + text.length)
+			.writeByte(1)
+			.writeByte('a')
+			.writeByte(text.length)
+			.writeBytes(text));
+	}
+
 	@Test
 	void whatIsNotSaidIsNotRead() {
 		assertThat(CallMetadata.decode(metadata()))
 			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, RouteMetadata.ANY_TIME, null, null, Map.of(),
-					Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN));
+					Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN, 0));
 	}
 
 	@Test

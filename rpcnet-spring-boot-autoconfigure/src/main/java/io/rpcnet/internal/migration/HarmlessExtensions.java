@@ -77,7 +77,7 @@ final class HarmlessExtensions {
 					JwtAuthenticationConverter ReactiveJwtAuthenticationConverter AuthorizationProxyWebConfiguration
 					ServletWebSecurityAutoConfiguration ManagementWebSecurityAutoConfiguration
 					ReactiveManagementWebSecurityAutoConfiguration
-					// Spring Data. Open-in-view has a separate warning
+					// Spring Data. Open-in-view also applies to RPC calls
 					SpringDataWebConfiguration HateoasAwareSpringDataWebConfiguration JpaBaseConfiguration
 					// Advice that needs no HTTP request
 					ExposeInvocationInterceptor TransactionInterceptor CacheInterceptor MethodValidationInterceptor

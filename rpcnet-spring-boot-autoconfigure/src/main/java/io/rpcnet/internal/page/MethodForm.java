@@ -89,7 +89,7 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 	private List<Signal<byte[]>> send(Member node, MethodCall call, NodeReadiness required) {
 		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
 		RouteMetadata route = new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false,
-				ArgumentForm.DESCRIBED);
+				ArgumentForm.DESCRIBED, 0);
 		Flux<byte[]> items = this.nodes.others()
 			.call(node, route, payload, call.stream(),
 					(connection) -> requireAllowed(node, call.contract(), connection, required));

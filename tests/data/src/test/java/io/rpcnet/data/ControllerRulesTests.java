@@ -56,8 +56,7 @@ class ControllerRulesTests {
 	private static final NodesExtension nodes = NodesExtension.withGossip()
 		.webServer()
 		.properties("rpcnet.client.wait-for-worker=60s", "rpcnet.client.timeout=60s",
-				"rpcnet.server.handlers.enforce-request-parameters=true", "rpcnet.http.contracts=shop.Orders",
-				"rpcnet.http.anonymous=shop.Orders");
+				"rpcnet.http.contracts=shop.Orders", "rpcnet.http.anonymous=shop.Orders");
 
 	private static ConfigurableApplicationContext node;
 
@@ -107,6 +106,14 @@ class ControllerRulesTests {
 		ResponseEntity<String> service = post("/rpc/shop.Orders/v1/find", arguments);
 		assertThat(List.of(controller.getStatusCode().value(), service.getStatusCode().value())).containsOnly(status);
 		assertThat(service.getBody()).contains((status == 200) ? controller.getBody() : "'customer' must not be null");
+	}
+
+	@Test
+	void unusableDefaultFailsOnlyTheCallsThatNeedIt(CapturedOutput output) {
+		Orders orders = node.getBean(RpcClientFactory.class).create(Orders.class);
+		assertThat(orders.round(2)).isEqualTo(2);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> orders.round(null));
+		assertThat(output).contains("The 'defaultValue' of the parameter 'digits' cannot be used");
 	}
 
 	@Test
@@ -203,6 +210,8 @@ class ControllerRulesTests {
 		@PostMapping("/fail")
 		void fail(@RequestParam int status);
 
+		int round(@RequestParam(defaultValue = "many") Integer digits);
+
 		String pay(Refund refund);
 
 		void commit() throws SoldOutException;
@@ -223,6 +232,11 @@ class ControllerRulesTests {
 		@Override
 		public int count(List<Long> ids, int[] codes) {
 			return ids.size() + codes.length;
+		}
+
+		@Override
+		public int round(Integer digits) {
+			return digits;
 		}
 
 		@Override

@@ -10,7 +10,6 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.pagehelper.PageInfo;
-import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -57,15 +56,13 @@ class StartupWarningsTests {
 			.satisfies((failure) -> assertThat(ids(failure.getMessage())).containsExactlyInAnyOrder("plaintext",
 					"unknown-property:rpcnet.node.lable", "lost-property:com.github.pagehelper.Page",
 					"lost-property:" + Page.class.getName(), "date-time-zone:" + Customer.class.getName(),
-					"request-parameter:shop.Customers", "multipart-limit:shop.Customers",
-					"caller-chosen-parameter:shop.Customers"));
+					"multipart-limit:shop.Customers", "caller-chosen-parameter:shop.Customers"));
 	}
 
 	@Test
 	@Tag("slow")
 	void ignoredAndResolvedWarningsAreNeitherLoggedNorFatal(CapturedOutput output) {
 		this.nodes.start(Shop.class, FAIL, "--rpcnet.serialization.time-zone=Europe/Berlin",
-				"--rpcnet.server.handlers.enforce-request-parameters=true",
 				"--rpcnet.warnings.ignore=plaintext, lost-property:com.*.Page, caller-chosen-parameter:shop.Customers");
 		assertThat(output).doesNotContain("[plaintext", "[lost-property", "[caller-chosen");
 	}
@@ -77,13 +74,6 @@ class StartupWarningsTests {
 		await().atMost(Timeouts.SOON)
 			.untilAsserted(() -> assertThat(output).contains("[lost-property:com.github.pagehelper.Page]"));
 		assertThat(output).doesNotContain("Values of com.baomidou");
-	}
-
-	@Test
-	void nonNullListThatMayBeEmptyIsReported(CapturedOutput output) {
-		this.nodes.start(Stock.class);
-		assertThat(output).contains("required request parameters of the methods [count]",
-				"[request-parameter:shop.Stock]");
 	}
 
 	private static Stream<String> ids(String text) {
@@ -98,18 +88,6 @@ class StartupWarningsTests {
 		com.github.pagehelper.Page<Customer> second(@PathVariable Long id, @RequestHeader String tenant);
 
 		PageInfo<Customer> third(MultipartFile photo);
-
-	}
-
-	@NullMarked
-	@RpcService
-	@RpcContract(name = "shop.Stock")
-	@EnableAutoConfiguration
-	public static class Stock {
-
-		public int count(@RequestParam List<Long> ids) {
-			return ids.size();
-		}
 
 	}
 

@@ -52,6 +52,13 @@ class DefaultArgumentsTests {
 	}
 
 	@Test
+	fun swappedParametersOfASuspendFunctionAreRejected() {
+		val swapped = applications.client(SwappedSearch::class.java)
+		assertThatExceptionOfType(RpcException::class.java).isThrownBy { runBlocking { swapped.count(2, "tea") } }
+			.withMessageContaining("in the order (text, page, limit)")
+	}
+
+	@Test
 	fun descriptionNamesDefaultValuesOfNonNullParameters() {
 		val schemas = ContractSchemas(PayloadCodecs.jsonMapper(), StaticListableBeanFactory())
 		val methods = schemas.describe(Contract.of(Search::class.java), Search::class.java).json["methods"]
@@ -92,6 +99,13 @@ class DefaultArgumentsTests {
 		suspend fun count(text: String, page: Int): Int
 
 		fun save(text: String, page: Int): String
+
+	}
+
+	@RpcContract(name = "test.Search")
+	interface SwappedSearch {
+
+		suspend fun count(page: Int, text: String): Int
 
 	}
 

@@ -31,6 +31,7 @@ import reactor.core.scheduler.Schedulers;
 import io.rpcnet.Bottleneck;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
+import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.cluster.ClusterEvent;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.cluster.NodeDescription;
@@ -166,6 +167,14 @@ public abstract class AbstractWorkerBehaviourTests {
 		assumeThat(this.cluster.isHttp()).as("HTTP has no binary items").isFalse();
 		Flux<byte[]> open = Flux.just(new byte[0]).concatWith(Flux.never());
 		assertThat(this.cluster.client(Pieces.class).echo(open).blockFirst(SOON)).isEmpty();
+	}
+
+	@Test
+	void copyWithSwappedParametersIsRejected() {
+		assumeThat(this.cluster.isHttp()).as("HTTP passes arguments by name").isFalse();
+		Pieces.Swapped swapped = this.cluster.client(RpcClientFactory.class).create(Pieces.Swapped.class);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> swapped.range(2, 1).blockLast(SOON))
+			.withMessageContaining("in the order (start, count)");
 	}
 
 	@Test

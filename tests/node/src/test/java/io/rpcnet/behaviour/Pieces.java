@@ -28,12 +28,21 @@ interface Pieces {
 
 	Mono<byte[]> same(byte[] piece);
 
+	Flux<Integer> range(int start, int count);
+
 	/** Return the item that has this index. */
 	static byte[] piece(int index) {
 		int[] sizes = { 1024, 1, 4096, 4097, 1024, 20_000, 100 };
 		byte[] piece = new byte[(index % 50 == 10) ? 300_000 : sizes[index % sizes.length]];
 		Arrays.fill(piece, (byte) index);
 		return piece;
+	}
+
+	@RpcContract(name = "behaviour.Pieces")
+	interface Swapped {
+
+		Flux<Integer> range(int count, int start);
+
 	}
 
 	@RpcService
@@ -43,6 +52,11 @@ interface Pieces {
 
 		Service(Ledger ledger) {
 			this.ledger = ledger;
+		}
+
+		@Override
+		public Flux<Integer> range(int start, int count) {
+			return Flux.range(start, count);
 		}
 
 		@Override

@@ -47,8 +47,7 @@ public final class KnownMethods {
 
 	private final CompletableFuture<Void> settled = new CompletableFuture<>();
 
-	/** The methods that it has rejected, until it lists which ones it has. */
-	private final Set<NodeMethod> rejected = ConcurrentHashMap.newKeySet();
+	private final Set<Rejection> rejected = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable Set<NodeMethod> listed;
 
@@ -63,12 +62,12 @@ public final class KnownMethods {
 		this.changed = changed;
 	}
 
-	/** Return whether the node certainly does not have a method. */
-	public boolean isMissing(NodeMethod method) {
+	/** Return whether the node certainly does not have a method for a caller. */
+	public boolean isMissing(NodeMethod method, long signature) {
 		Set<NodeMethod> known = this.listed;
 		// A director may forward a contract that it does not export itself
-		return (known != null) ? !known.contains(method) && known.contains(method.any())
-				: this.rejected.contains(method);
+		return (known != null && !known.contains(method) && known.contains(method.any()))
+				|| this.rejected.contains(new Rejection(method, signature));
 	}
 
 	/** Return whether the node may still list which methods it has. */
@@ -77,8 +76,8 @@ public final class KnownMethods {
 	}
 
 	/** Record that the node has rejected a call because it does not have the method. */
-	public void reject(NodeMethod method) {
-		if (this.listed == null && this.rejected.size() < MAX_REJECTED && this.rejected.add(method)) {
+	public void reject(NodeMethod method, long signature) {
+		if (this.rejected.size() < MAX_REJECTED && this.rejected.add(new Rejection(method, signature))) {
 			this.changed.run();
 		}
 		if (this.rejected.size() > MANY) {
@@ -120,6 +119,11 @@ public final class KnownMethods {
 		this.unsure = false;
 		this.changed.run();
 		this.settled.complete(null);
+	}
+
+	// A director's callers may mean different interfaces by one route
+	private record Rejection(NodeMethod method, long signature) {
+
 	}
 
 }

@@ -32,11 +32,11 @@ public record ArgumentChecksFactory(ConfigurableBeanFactory beans) {
 
 	/**
 	 * Give each method of the application its checks.
-	 * @throws FailureAnalyzedException if a default value or a constraint is invalid
+	 * @throws FailureAnalyzedException if a constraint is invalid
 	 */
 	public void install(RouteTable routes, HandlerProperties properties) {
 		for (Contract contract : routes.contracts()) {
-			RequestParameter.install(contract, routes, properties.enforceRequestParameters(), this::defaultValue);
+			RequestParameter.install(contract, routes, this::defaultValue);
 			if (ValidatedMethod.VALIDATION_PRESENT) {
 				ArgumentValidator.install(contract, routes, properties.validateArguments(),
 						this.beans.getBeanProvider(Validator.class));
@@ -59,9 +59,17 @@ public record ArgumentChecksFactory(ConfigurableBeanFactory beans) {
 				StandardBeanExpressionResolver::new);
 		TypeDescriptor type = new TypeDescriptor(parameter);
 		return () -> {
-			Object value = expressions.evaluate(this.beans.resolveEmbeddedValue(text),
-					new BeanExpressionContext(this.beans, null));
-			return conversions.get().convert(value, type);
+			try {
+				Object value = expressions.evaluate(this.beans.resolveEmbeddedValue(text),
+						new BeanExpressionContext(this.beans, null));
+				return conversions.get().convert(value, type);
+			}
+			catch (RuntimeException ex) {
+				throw new IllegalStateException(
+						"The 'defaultValue' of the parameter '%s' cannot be used. Correct it, or declare a Converter bean for its type"
+							.formatted(parameter.getParameter().getName()),
+						ex);
+			}
 		};
 	}
 

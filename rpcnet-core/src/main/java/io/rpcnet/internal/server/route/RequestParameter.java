@@ -1,6 +1,5 @@
 package io.rpcnet.internal.server.route;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -9,8 +8,6 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.CollectionFactory;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.annotation.AnnotatedMethod;
@@ -22,7 +19,6 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * A parameter that an annotation of Spring Web makes required, or gives a default value.
@@ -34,55 +30,30 @@ import io.rpcnet.internal.log.StartupWarning;
  */
 record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supplier<@Nullable Object> defaultValue) {
 
-	private static final String PROPERTY = "rpcnet.server.handlers.enforce-request-parameters";
-
 	private static final String PACKAGE = "org.springframework.web.bind.annotation.";
 
 	private static final List<String> ANNOTATIONS = List.of("RequestParam", "PathVariable", "RequestHeader",
-			"CookieValue", "RequestPart", "RequestBody");
+			"CookieValue", "MatrixVariable", "RequestPart", "RequestBody");
 
 	/**
-	 * Enforce the request parameters of a contract, or else warn about them.
+	 * Enforce the request parameters of a contract.
 	 * @param defaults converts the text of a default value to the type of its parameter
 	 */
-	static void install(Contract contract, RouteTable routes, boolean enforced,
+	static void install(Contract contract, RouteTable routes,
 			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
-		List<String> ignored = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
 			MethodParameter[] declared = new AnnotatedMethod(method.handler(routes.serviceType(contract)))
 				.getMethodParameters();
 			List<RequestParameter> found = method.values()
 				.stream()
-				.map((value) -> read(declared[value.position()], value.required() && !enforced, defaults))
+				.map((value) -> read(declared[value.position()], defaults))
 				.filter(Objects::nonNull)
 				.toList();
-			if (enforced && !found.isEmpty()) {
-				found.forEach((parameter) -> parameter.checkDefault(method));
+			if (!found.isEmpty()) {
 				target.enforce(found);
 			}
-			// A typed client always sends a primitive
-			else if (found.stream()
-				.anyMatch((parameter) -> parameter.defaultValue != null
-						|| !parameter.declared.getParameterType().isPrimitive())
-					|| hasRequiredList(declared)) {
-				ignored.add(method.name());
-			}
 		});
-		if (!ignored.isEmpty()) {
-			StartupWarning.REQUEST_PARAMETER.reportFor(contract.name(), LoggerFactory.getLogger(RequestParameter.class),
-					"Over RPC, the required request parameters of the methods {} of '{}' may be null or empty, and 'defaultValue' is ignored. Set '{}' to true for the behavior of controllers",
-					ignored, contract.name(), PROPERTY);
-		}
-	}
-
-	private static boolean hasRequiredList(MethodParameter[] parameters) {
-		for (MethodParameter parameter : parameters) {
-			if (isRequiredList(parameter)) {
-				return true;
-			}
-		}
-		return false;
 	}
 
 	// An HTTP client omits a list without elements. Bytes are one value
@@ -96,7 +67,7 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 		return query.isPresent() && query.getBoolean("required") && !parameter.isOptional();
 	}
 
-	private static @Nullable RequestParameter read(MethodParameter parameter, boolean neverNull,
+	private static @Nullable RequestParameter read(MethodParameter parameter,
 			BiFunction<String, MethodParameter, Supplier<@Nullable Object>> defaults) {
 		MergedAnnotations annotations = MergedAnnotations.from(parameter.getParameterAnnotations());
 		for (String name : ANNOTATIONS) {
@@ -107,31 +78,17 @@ record RequestParameter(MethodParameter declared, boolean filled, @Nullable Supp
 						defaults.apply(annotation.getString("defaultValue"), parameter));
 			}
 			// An unnamed map receives all parameters or headers, if any
-			if (Map.class.isAssignableFrom(parameter.getParameterType()) && !neverNull
+			if (Map.class.isAssignableFrom(parameter.getParameterType())
 					&& annotation.getValue("name").filter(""::equals).isPresent()) {
 				return new RequestParameter(parameter, false,
 						() -> CollectionFactory.createMap(parameter.getParameterType(), 0));
 			}
-			if (annotation.isPresent() && annotation.getBoolean("required") && !neverNull && !parameter.isOptional()) {
+			if (annotation.isPresent() && annotation.getBoolean("required") && !parameter.isOptional()) {
 				return new RequestParameter(parameter, name.equals("PathVariable") || isRequiredList(parameter)
 						|| (name.equals("RequestPart") && parameter.getParameterType() != String.class), null);
 			}
 		}
 		return null;
-	}
-
-	private void checkDefault(ContractMethod method) {
-		try {
-			if (this.defaultValue != null) {
-				apply(new Object[method.javaMethod().getParameterCount()]);
-			}
-		}
-		catch (RuntimeException ex) {
-			throw new FailureAnalyzedException(
-					"The default value of the parameter '%s' of '%s' cannot be used: %s".formatted(name(),
-							method.route(), ex.getMessage()),
-					"Correct its 'defaultValue', or remove '%s'.".formatted(PROPERTY), ex);
-		}
 	}
 
 	private String name() {

@@ -149,7 +149,7 @@ public final class RouteTable {
 	private void add(Contract contract, Object service, Set<ContractMethod> nonBlocking) {
 		this.contracts.add(contract);
 		contract.methods()
-			.forEach((method) -> add(contract, new ServiceMethod(method, contract.version(), service,
+			.forEach((method) -> add(contract, new ServiceMethod(contract, method, service,
 					nonBlocking.contains(method), this.formats, this.listed, this.handlers, this.monitor)));
 	}
 
@@ -269,7 +269,7 @@ public final class RouteTable {
 	}
 
 	/** Return the methods of an exported contract. */
-	Stream<ServiceMethod> methods(Contract contract) {
+	public Stream<ServiceMethod> methods(Contract contract) {
 		return contract.methods()
 			.stream()
 			.map((method) -> Objects.requireNonNull(find(method.route(), contract.version()), method::route));

@@ -31,6 +31,8 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.MethodErrors;
+import io.rpcnet.internal.contract.CallerSignature;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.JsonViews;
@@ -53,6 +55,8 @@ public final class ServiceMethod {
 	private final ContractMethod method;
 
 	private final int version;
+
+	private final CallerSignature signature;
 
 	private final Object service;
 
@@ -78,6 +82,8 @@ public final class ServiceMethod {
 
 	private volatile @Nullable AccessRule rule;
 
+	private volatile boolean scoped;
+
 	private volatile boolean interruptedOnCancel;
 
 	private volatile boolean rejectedEarly = true;
@@ -88,10 +94,11 @@ public final class ServiceMethod {
 
 	private volatile @Nullable ArgumentValidator validator;
 
-	ServiceMethod(ContractMethod method, int version, Object service, boolean nonBlocking, List<PayloadCodec> formats,
-			ListedErrors listed, Scheduler handlers, CallMonitor monitor) {
+	ServiceMethod(Contract contract, ContractMethod method, Object service, boolean nonBlocking,
+			List<PayloadCodec> formats, ListedErrors listed, Scheduler handlers, CallMonitor monitor) {
 		this.method = method;
-		this.version = version;
+		this.version = contract.version();
+		this.signature = new CallerSignature(contract.type(), method, AopUtils.getTargetClass(service));
 		this.service = service;
 		this.mayBlock = !nonBlocking && !method.result().style().isReactive();
 		this.handle = handle(method.javaMethod(), service);
@@ -143,6 +150,10 @@ public final class ServiceMethod {
 		return this.version;
 	}
 
+	public CallerSignature signature() {
+		return this.signature;
+	}
+
 	Object service() {
 		return this.service;
 	}
@@ -150,6 +161,16 @@ public final class ServiceMethod {
 	/** Return whether the handler runs on the handler scheduler. */
 	public boolean mayBlock() {
 		return this.mayBlock;
+	}
+
+	/** Return whether the handler runs within the server's scope of blocking handlers. */
+	public boolean isScoped() {
+		return this.scoped;
+	}
+
+	/** Let the handler run within that scope, if it may block. */
+	public void enableScope() {
+		this.scoped = this.mayBlock;
 	}
 
 	/** Return whether a cancellation could interrupt a thread, or cancel a future. */

@@ -142,7 +142,7 @@ class RankedNodesTests {
 	void oneWayCallWaitsUntilTheReadyNodeHasListedItsMethods() {
 		connectToTheReadyNode();
 		node("cold").methods().ask().block(SOON);
-		MethodAwareSelector oneWay = new MethodAwareSelector(this.selector, "test.Prices.update", 1, true);
+		MethodAwareSelector oneWay = new MethodAwareSelector(this.selector, "test.Prices.update", 1, 0, true);
 		assertThat(oneWay.pick(Map.of(), Set.of(), null)).isNotSameAs(node("cold"));
 		CompletableFuture<NodeConnection> chosen = oneWay.pickOrWait(Map.of(), Set.of(), null).toFuture();
 		this.catalog.tryEmitEmpty();
@@ -155,7 +155,7 @@ class RankedNodesTests {
 		LoadBalancingSelector impatient = new LoadBalancingSelector(CONTRACT, this.connections, Duration.ZERO,
 				List.of());
 		this.connections.add(impatient);
-		MethodAwareSelector oneWay = new MethodAwareSelector(impatient, "test.Prices.update", 1, true);
+		MethodAwareSelector oneWay = new MethodAwareSelector(impatient, "test.Prices.update", 1, 0, true);
 		assertThat(oneWay.pickOrWait(Map.of(), Set.of(), null).block(SOON)).isSameAs(node("cold"));
 	}
 

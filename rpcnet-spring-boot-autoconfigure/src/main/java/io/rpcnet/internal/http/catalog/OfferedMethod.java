@@ -59,8 +59,8 @@ public record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, 
 		ArgumentForm form = ArgumentForm.of(names.size(), isRaw(entry.request()));
 		return new OfferedMethod(entry, Objects.requireNonNull(interaction(entry)), schemas,
 				new NamedArguments(parameters, json),
-				new RouteMetadata(route, version, PayloadCodecs.LENIENT_JSON, idempotent, form),
-				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent, form),
+				new RouteMetadata(route, version, PayloadCodecs.LENIENT_JSON, idempotent, form, 0),
+				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent, form, 0),
 				isRaw(entry.response()));
 	}
 

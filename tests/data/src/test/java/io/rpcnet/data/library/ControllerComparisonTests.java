@@ -62,8 +62,7 @@ class ControllerComparisonTests {
 
 	@BeforeAll
 	static void start() {
-		node = nodes.start(LibraryApplication.class, "--rpcnet.server.handlers.open-entity-manager=true",
-				"--rpcnet.serialization.apply-modules-and-views=true");
+		node = nodes.start(LibraryApplication.class, "--rpcnet.serialization.apply-modules-and-views=true");
 		library = node.getBean(RpcClientFactory.class).create(Library.class);
 	}
 
@@ -191,15 +190,14 @@ class ControllerComparisonTests {
 
 	@Test
 	void whenNothingIsSetThenStartupNamesTheDifferences(CapturedOutput output) throws Exception {
-		assertThat(output).doesNotContain("use the entities", "hides or replaces");
-		try (ConfigurableApplicationContext plain = nodes.start(LibraryApplication.class)) {
-			assertThat(output).containsOnlyOnce("RPC contracts use the entities [" + Book.class.getName());
+		assertThat(output).doesNotContain("hides or replaces");
+		try (ConfigurableApplicationContext plain = nodes.start(LibraryApplication.class,
+				"--rpcnet.server.handlers.open-entity-manager=false")) {
 			Awaitility.await()
 				.atMost(Timeouts.SOON)
 				.untilAsserted(() -> assertThat(output).contains("the fields [supplier] of",
 						"summaries' include the fields [id, supplier, topics] of"));
-			// Open-in-view does not apply to /rpc, which would
-			// otherwise differ from RSocket
+			// Without an entity manager over RSocket, /rpc has none either
 			assertThat(post(plain, RPC + "rename", "{'id':1,'title':'Lost'}").statusCode()).isEqualTo(204);
 			assertThat(plain.getBean(Books.class).findById(1L)).map(Book::getTitle).hasValue("Assam");
 		}

@@ -42,11 +42,8 @@ class TransactionalControllerReviewTests {
 	}
 
 	@Test
-	void openInViewIsReportedAlthoughTheContractHasNoEntities() {
-		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class))
-			.withMessageContainingAll("open-in-view applies only to their HTTP requests",
-					"Set 'rpcnet.server.handlers.open-entity-manager'")
-			.withMessageNotContaining("controller-feature");
+	void openInViewIsHarmless() {
+		assertThatNoException().isThrownBy(() -> this.nodes.start(Shop.class));
 	}
 
 	@Test

@@ -66,8 +66,7 @@ class DefaultApplicationTests {
 	static void start() {
 		Environment shop = nodes
 			.start(Shop.class, (builder) -> builder.web(WebApplicationType.SERVLET), "--server.address=127.0.0.1",
-					"--server.port=0", "--spring.mvc.problemdetails.enabled=true",
-					"--rpcnet.server.handlers.enforce-request-parameters=true")
+					"--server.port=0", "--spring.mvc.problemdetails.enabled=true")
 			.getEnvironment();
 		Map.of("Articles", "rpc", "Rates", "rpc", "Orders", "http")
 			.forEach((contract, protocol) -> nodes.properties(

@@ -74,7 +74,7 @@ class SeparateInterfacesTests {
 
 	@Test
 	void serviceReportsWhatOnlyItsControllerApplies(CapturedOutput output) {
-		this.nodes.webServer().start(BankController.class, "--rpcnet.server.handlers.enforce-request-parameters=true");
+		this.nodes.webServer().start(BankController.class);
 		WarningItems.assertReported(output,
 				JSON + """
 						Bank/parameters          for due.first, second, third., find.ids, names, kinds., transfer.from, to.. RPC passes arguments by position

@@ -31,9 +31,7 @@ import io.rpcnet.WarningItems;
 class SharedInterfaceTests {
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone()
-		.webServer()
-		.properties("rpcnet.server.handlers.enforce-request-parameters=true");
+	private final NodesExtension nodes = NodesExtension.standalone().webServer();
 
 	@Test
 	void argumentsThatHttpWouldNotPassAreReported(CapturedOutput output) {

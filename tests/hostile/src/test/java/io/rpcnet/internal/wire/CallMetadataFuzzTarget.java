@@ -1,5 +1,6 @@
 package io.rpcnet.internal.wire;
 
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import io.netty.buffer.Unpooled;
@@ -46,6 +47,7 @@ public final class CallMetadataFuzzTarget {
 			if (metadata.trace() != null && (!metadata.trace().isValid() || metadata.trace().flags() > 0xFF)) {
 				throw new AssertionError("No trace: " + metadata);
 			}
+			checkSignature(metadata.signature());
 			if (metadata.voucher() != null) {
 				check(Voucher.decode(metadata.voucher()));
 			}
@@ -54,6 +56,13 @@ public final class CallMetadataFuzzTarget {
 			if (ex.status() != RpcStatus.INVALID_ARGUMENT) {
 				throw ex;
 			}
+		}
+	}
+
+	private static void checkSignature(long signature) {
+		RouteMetadata forwarded = new RouteMetadata("a.B.c", 1, null, false, ArgumentForm.ARRAY, signature);
+		if (CallMetadata.decode(forwarded.encode("id", 1, Map.of())).signature() != signature) {
+			throw new AssertionError("A signature that changes when it is forwarded: " + signature);
 		}
 	}
 
