@@ -32,7 +32,6 @@ import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
-import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.migration.ControllerReview;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.operations.NodeManagement;
@@ -49,7 +48,6 @@ import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.TlsContexts;
@@ -96,9 +94,8 @@ public final class RpcServiceAutoConfiguration {
 	}
 
 	@Bean
-	ServiceChecks rpcServiceChecks(RouteTable routes, ConfigurableListableBeanFactory beans) {
-		return new ServiceChecks(routes,
-				new RetryableContracts(routes.contracts(), (processor) -> OptionalBeans.exist(beans, processor)));
+	ServiceChecks rpcServiceChecks(RouteTable routes) {
+		return new ServiceChecks(routes);
 	}
 
 	@Bean

@@ -4,7 +4,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
 
-import io.rpcnet.internal.export.RetryableContracts;
 import io.rpcnet.internal.export.UnannotatedExceptions;
 import io.rpcnet.internal.server.route.RouteTable;
 
@@ -12,14 +11,11 @@ import io.rpcnet.internal.server.route.RouteTable;
  * Runs the checks of exported contracts that need all beans, or that load Jackson.
  *
  * @param routes the exported contracts
- * @param retries checks their {@code @Retryable} annotations
  */
-record ServiceChecks(RouteTable routes,
-		RetryableContracts retries) implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
+record ServiceChecks(RouteTable routes) implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent> {
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.retries.check();
 		new UnannotatedExceptions(this.routes.contracts(), this.routes.listedErrors()).check();
 	}
 

@@ -58,7 +58,8 @@ class ArchitectureTests {
 	 * The packages below {@code io.rpcnet.internal}, from the highest layer to the
 	 * lowest. Each uses only packages of lower layers.
 	 */
-	private static final List<Set<String>> LAYERS = List.of(Set.of("condition"), Set.of("injection", "http.adapter"),
+	private static final List<Set<String>> LAYERS = List.of(Set.of("check.service"), Set.of("check"),
+			Set.of("condition"), Set.of("injection", "http.adapter"),
 			Set.of("http", "migration"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
 			Set.of("operations.endpoint"), Set.of("operations"), Set.of("operations.view"),
 			Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
@@ -100,7 +101,10 @@ class ArchitectureTests {
 			TokenCallersFactory: the web stack, whose decoder and introspector apply
 			""");
 
-	/** The classes whose job is to inspect or register beans, and the reason for each. */
+	/**
+	 * The classes whose job is to inspect or register beans, and the reason for each. The
+	 * startup checks may all inspect beans.
+	 */
 	private static final Set<String> INSPECTORS = namesIn("""
 			# Queries that injection cannot express
 			CallLocals: looks up its beans late, because they may depend on clients
@@ -441,6 +445,7 @@ class ArchitectureTests {
 	void onlyFactoriesAndListedInspectorsLookUpBeans() {
 		Stream<String> users = beanUsers()
 			.filter((type) -> !type.isAnnotatedWith(AutoConfiguration.class) && !type.isAssignableTo(Condition.class))
+			.filter((type) -> !type.getPackageName().startsWith(INTERNAL + "check"))
 			.map(JavaClass::getSimpleName);
 		assertThat(users).as("any other class names its collaborators in its constructor")
 			.containsExactlyInAnyOrderElementsOf(Stream.concat(FACTORIES.stream(), INSPECTORS.stream()).toList());

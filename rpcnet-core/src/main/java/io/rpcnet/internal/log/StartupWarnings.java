@@ -120,7 +120,8 @@ public final class StartupWarnings {
 		}
 	}
 
-	void report(StartupWarning warning, String subject, Logger logger, String message) {
+	/** Log a warning, unless it is ignored or has been logged before. */
+	public void report(StartupWarning warning, String subject, Logger logger, String message) {
 		String line = register(warning, subject, message);
 		if (line != null) {
 			logger.warn("{}", line);
@@ -138,7 +139,8 @@ public final class StartupWarnings {
 		}
 	}
 
-	void fail(StartupWarning warning, String subject, String message) {
+	/** Prevent the startup, unless the finding is ignored. */
+	public void fail(StartupWarning warning, String subject, String message) {
 		if (!ignores(warning, subject)) {
 			this.errors.add(Printable.text(name(warning, subject)), message);
 		}

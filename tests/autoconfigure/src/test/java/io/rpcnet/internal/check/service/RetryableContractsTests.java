@@ -1,4 +1,4 @@
-package io.rpcnet.internal.export;
+package io.rpcnet.internal.check.service;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -9,8 +9,11 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 
+import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
+import io.rpcnet.internal.check.ApplicationView;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,18 +31,18 @@ class RetryableContractsTests {
 	@Test
 	void warningNamesTheMethodsThatAreRetriedOnBothSides(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Retrying.class)
+			.withConfiguration(AutoConfigurations.of(StartupCheckAutoConfiguration.class))
 			.run((context) -> assertThat(output).containsOnlyOnce("@Retryable in the contract of [Stock.reserve]")
 				.containsOnlyOnce("@Retryable in the contract of [Orders.place]"));
 	}
 
 	@Test
-	void whenServiceDoesNotApplyRetryableThenNoWarning(CapturedOutput output) {
-		this.contextRunner.run((context) -> {
-			assertThat(context).hasBean("rpcServiceChecks");
-			assertThat(output).doesNotContain("@Retryable");
-		});
+	void whenServiceDoesNotApplyRetryableThenNoFinding() {
+		this.contextRunner.run((context) -> assertThat(new RetryableContracts().check(new ApplicationView(context)))
+			.isEmpty());
 	}
 
+	@RpcContract
 	interface Stock {
 
 		int count();
@@ -50,6 +53,7 @@ class RetryableContractsTests {
 	}
 
 	@Retryable
+	@RpcContract
 	interface Orders {
 
 		void place();

@@ -1,0 +1,16 @@
+package io.rpcnet.internal.check;
+
+import java.util.List;
+
+/**
+ * Inspects an application whose singletons exist, before any server accepts calls. A
+ * check neither logs its findings nor applies {@code rpcnet.warnings}:
+ * {@link StartupCheckRunner} does both.
+ */
+@FunctionalInterface
+public interface StartupCheck {
+
+	/** Return the findings, without changing the application. */
+	List<Finding> check(ApplicationView application);
+
+}

@@ -1,0 +1,8 @@
+/**
+ * Finds the declarations of services that would not work as they are written. Open
+ * {@link ServiceChecks} first.
+ */
+@NullMarked
+package io.rpcnet.internal.check.service;
+
+import org.jspecify.annotations.NullMarked;
