@@ -100,8 +100,8 @@ import java.lang.annotation.Target;
  * would otherwise apply.
  * <p>
  * If a class implements two contracts, or two versions of a contract, an annotation in
- * one contract does not apply to the other. The node logs a warning if a method has a
- * rule in only one of them.
+ * one contract does not apply to the other. The application fails to start if a method
+ * has a rule in only one of them, unless the default rule denies all calls.
  *
  * @since 0.1.0
  */

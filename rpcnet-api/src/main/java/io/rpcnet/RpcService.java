@@ -22,11 +22,12 @@ import org.springframework.stereotype.Component;
  * {@code @EventListener}, {@code @PostConstruct} or {@code @Autowired}.</li>
  * </ol>
  * <p>
- * Startup warns if a class or several interfaces are exported without
- * {@link RpcContract}. Static and default methods are not exported. To export a default
- * method, redeclare it without a body in a subinterface, and use that subinterface as the
- * contract. A service with a scoped proxy, such as that of Spring Cloud's
- * {@code @RefreshScope}, is called through the proxy.
+ * Without {@link RpcContract}, an exported class causes a warning, and several interfaces
+ * prevent startup. Static and default methods are not exported, so overriding a default
+ * method also prevents startup. To export a default method, redeclare it without a body
+ * in a subinterface, and use that subinterface as the contract. A service with a scoped
+ * proxy, such as that of Spring Cloud's {@code @RefreshScope}, is called through the
+ * proxy.
  * <p>
  * Place the annotation on the class or on a {@code @Bean} method. It must be on the
  * {@code @Bean} method if that method declares a different return type and does not

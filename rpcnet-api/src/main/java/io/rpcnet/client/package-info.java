@@ -39,9 +39,9 @@
  * Stream items are decoded on the event loop, whatever their size.
  * <h2>HTTP clients that use RPC</h2>
  * <p>
- * If the {@code protocol} of a contract is {@code rpc}, a startup warning lists the
- * options of its HTTP client that do not apply to RPC calls. For a lazily initialized
- * client, the warning appears only when the client is created.
+ * If the {@code protocol} of a contract is {@code rpc}, startup reports the options of
+ * its HTTP client that do not apply to RPC calls. A lazily initialized client is checked
+ * when it is created, and an error then prevents its creation.
  * <h2>DNS addresses</h2>
  * <p>
  * A {@code dns:host:port} address stands for all IPv4 and IPv6 addresses of the name, and

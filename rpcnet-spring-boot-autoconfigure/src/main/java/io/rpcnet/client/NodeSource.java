@@ -20,7 +20,7 @@ import io.rpcnet.internal.client.settings.ContractSettings;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.export.ServiceBeans;
-import io.rpcnet.internal.injection.HttpClientFeatures;
+import io.rpcnet.internal.injection.FeignClients;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.injection.OwnListener;
 import io.rpcnet.internal.net.HostAndPort;
@@ -96,7 +96,7 @@ record NodeSource(RpcClientProperties properties, List<HostAndPort> directors, C
 	private NodeDiscovery.ServedContract served(Contract contract) {
 		ContractSettings own = this.settings.contract(contract.name());
 		String service = (own.serviceId() != null) ? own.serviceId()
-				: new HttpClientFeatures(this.beans).serviceId(contract.type());
+				: new FeignClients(this.beans).serviceId(contract.type());
 		if (service == null) {
 			throw new FailureAnalyzedException(
 					"No service is configured for '%s', but 'rpcnet.client.discovery' is 'spring-cloud'."

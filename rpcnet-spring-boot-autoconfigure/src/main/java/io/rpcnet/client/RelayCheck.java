@@ -2,6 +2,7 @@ package io.rpcnet.client;
 
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -11,6 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 
+import io.rpcnet.internal.check.Finding;
 import io.rpcnet.internal.client.ClientCall;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.context.ReactorPropagation;
@@ -51,13 +53,11 @@ final class RelayCheck implements Consumer<Collection<ClientMethod>> {
 	}
 
 	/** Warn if the application asks for automatic propagation, but does not get it. */
-	static void warnIfPropagationIsOff() {
-		if (!ReactorPropagation.isAutomatic()) {
-			StartupWarning.INEFFECTIVE_PROPERTY.reportFor(PROPAGATION, logger,
-					"'{}=auto' has no effect, so Reactor's operators do not get the token, trace and other "
-							+ "thread-locals of their call. Add the dependency {}",
-					PROPAGATION, JAR);
-		}
+	static List<Finding> checkPropagation() {
+		return ReactorPropagation.isAutomatic() ? List.of() : List.of(Finding.warning(
+				StartupWarning.INEFFECTIVE_PROPERTY, PROPAGATION,
+				"'%s=auto' has no effect, so Reactor's operators do not get the token, trace and other thread-locals of their call. Add the dependency %s"
+					.formatted(PROPAGATION, JAR)));
 	}
 
 	@Override

@@ -4,7 +4,6 @@ import java.util.List;
 
 import org.springframework.beans.factory.InjectionPoint;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -39,6 +38,7 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.codec.ApplicationJacksonFactory;
@@ -111,9 +111,6 @@ public final class RpcClientAutoConfiguration {
 			ObjectProvider<TokenWithholding> withholding, ObjectProvider<RouteTable> routes,
 			ObjectProvider<RequestLimits> limits, ObjectProvider<RouteForwarder> forwarder,
 			ObjectProvider<SecurityRefresh> security, ObjectProvider<AuditTrail> audit) {
-		if (application.getParent() != null) {
-			new ChildNodeCheck(application.getBeanFactory()).check();
-		}
 		CallPolicies.Server serverParts = new CallPolicies.Server(routes, limits, forwarder,
 				OwnBeans.contain(RouteTable.class, application));
 		return new ClientRuntimeFactory(properties, application, imports, codecs, server, loops, tlsContexts,
@@ -223,8 +220,8 @@ public final class RpcClientAutoConfiguration {
 	static class ContextPropagation {
 
 		@Bean
-		SmartInitializingSingleton rpcContextPropagationCheck() {
-			return RelayCheck::warnIfPropagationIsOff;
+		StartupCheck rpcContextPropagationCheck() {
+			return (application) -> RelayCheck.checkPropagation();
 		}
 
 	}

@@ -14,13 +14,13 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
+import io.rpcnet.internal.check.security.AccessReport;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.LocalIssuer;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
 import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenGate;
-import io.rpcnet.internal.security.review.AccessReport;
 import io.rpcnet.internal.security.review.SecurityRefresh;
 import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.OwnBeans;

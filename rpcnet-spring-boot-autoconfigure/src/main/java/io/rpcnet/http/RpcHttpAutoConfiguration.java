@@ -1,11 +1,10 @@
 package io.rpcnet.http;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.List;
+
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -34,6 +33,9 @@ import tools.jackson.databind.ObjectMapper;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.call.RouteForwarder;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.StartupCheck;
+import io.rpcnet.internal.check.service.HttpStartupReport;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
@@ -43,7 +45,6 @@ import io.rpcnet.internal.forward.ForwardingClient;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.http.HttpAuthenticator;
 import io.rpcnet.internal.http.HttpGateway;
-import io.rpcnet.internal.http.HttpStartupReport;
 import io.rpcnet.internal.http.OpenStreams;
 import io.rpcnet.internal.http.Problems;
 import io.rpcnet.internal.http.RequestHeadReader;
@@ -84,8 +85,6 @@ import io.rpcnet.transport.ServerProperties;
 @EnableConfigurationProperties({ HttpProperties.class, ServerProperties.class, RpcClientProperties.class })
 public final class RpcHttpAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(RpcHttpAutoConfiguration.class);
-
 	private static final String MVC_ROUTES = "rpcHttpHandlerMapping";
 
 	private static final String WEBFLUX_ROUTES = "rpcHttpReactiveRoutes";
@@ -100,16 +99,17 @@ public final class RpcHttpAutoConfiguration {
 
 	// Not a failure, because tests may start the application without its web server
 	@Bean
-	SmartInitializingSingleton rpcHttpAvailabilityCheck(ListableBeanFactory beans) {
-		return () -> {
+	StartupCheck rpcHttpAvailabilityCheck(ListableBeanFactory beans) {
+		return (application) -> {
 			if (!beans.containsBean(MVC_ROUTES) && !beans.containsBean(WEBFLUX_ROUTES)) {
-				StartupWarning.INEFFECTIVE_PROPERTY.reportFor("rpcnet.http.contracts", logger,
-						"'rpcnet.http.contracts' has no effect, because {}",
-						(beans.getBeanNamesForType(RouteTable.class).length == 0)
-								? "this application neither exports nor forwards a contract"
-								: "this application runs neither Spring MVC nor Spring WebFlux. "
-										+ "Add spring-boot-starter-webmvc or spring-boot-starter-webflux");
+				return List.of(Finding.warning(StartupWarning.INEFFECTIVE_PROPERTY, "rpcnet.http.contracts",
+						"'rpcnet.http.contracts' has no effect, because %s"
+							.formatted((beans.getBeanNamesForType(RouteTable.class).length == 0)
+									? "this application neither exports nor forwards a contract"
+									: "this application runs neither Spring MVC nor Spring WebFlux. "
+											+ "Add spring-boot-starter-webmvc or spring-boot-starter-webflux")));
 			}
+			return List.of();
 		};
 	}
 
@@ -209,14 +209,15 @@ public final class RpcHttpAutoConfiguration {
 		}
 
 		@Bean
-		SmartInitializingSingleton rpcHttpSchedulerCheck(@Qualifier("rpcHandlerScheduler") Scheduler handlers) {
-			return () -> {
+		StartupCheck rpcHttpSchedulerCheck(@Qualifier("rpcHandlerScheduler") Scheduler handlers) {
+			return (application) -> {
 				if (!HandlerSchedulers.usesLentThreads(handlers)) {
-					StartupWarning.HTTP_SCHEDULER.report(logger,
+					return List.of(Finding.warning(StartupWarning.HTTP_SCHEDULER, "",
 							"Blocking handlers of HTTP calls run on the application's 'rpcHandlerScheduler', so they "
 									+ "see neither the request scope nor those thread-locals of filters and interceptors "
-									+ "that lack a ThreadLocalAccessor");
+									+ "that lack a ThreadLocalAccessor"));
 				}
+				return List.of();
 			};
 		}
 

@@ -1,10 +1,8 @@
 package io.rpcnet.lifecycle;
 
+import java.util.List;
 import java.util.Locale;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -15,6 +13,8 @@ import org.springframework.context.annotation.Bean;
 
 import io.rpcnet.cluster.NodeProperties;
 import io.rpcnet.cluster.NodeRole;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -34,20 +34,19 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @EnableConfigurationProperties(NodeProperties.class)
 public final class IdleNodeAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(IdleNodeAutoConfiguration.class);
-
 	@Bean
-	SmartInitializingSingleton rpcIdleNodeWarning(NodeProperties node) {
-		return () -> {
+	StartupCheck rpcIdleNodeWarning(NodeProperties node) {
+		return (application) -> {
 			NodeRole role = node.role();
 			if (role == NodeRole.WORKER || role == NodeRole.PEER) {
-				StartupWarning.INEFFECTIVE_PROPERTY.reportFor("rpcnet.node.role", logger,
-						"'rpcnet.node.role' is '{}', but no bean has @RpcService, so this node has no "
+				return List.of(Finding.warning(StartupWarning.INEFFECTIVE_PROPERTY, "rpcnet.node.role",
+						("'rpcnet.node.role' is '%s', but no bean has @RpcService, so this node has no "
 								+ "services to call. Without a web server, the application also exits after "
 								+ "startup. Check that the package of the service is scanned, or set the role to "
-								+ "'client' if the application only calls other nodes",
-						role.name().toLowerCase(Locale.ROOT));
+								+ "'client' if the application only calls other nodes")
+							.formatted(role.name().toLowerCase(Locale.ROOT))));
 			}
+			return List.of();
 		};
 	}
 

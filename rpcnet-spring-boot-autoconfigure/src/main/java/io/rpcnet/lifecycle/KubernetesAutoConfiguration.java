@@ -1,8 +1,7 @@
 package io.rpcnet.lifecycle;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
+import java.util.List;
+
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.boot.cloud.CloudPlatform;
@@ -17,6 +16,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.OwnBeans;
@@ -35,20 +36,19 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @Conditional(KubernetesAutoConfiguration.OnPossibleKubernetes.class)
 public final class KubernetesAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(KubernetesAutoConfiguration.class);
-
 	@Bean
-	SmartInitializingSingleton rpcMissingWebServerWarning(ApplicationContext context) {
-		return () -> {
+	StartupCheck rpcMissingWebServerWarning(ApplicationContext context) {
+		return (application) -> {
 			boolean node = OwnBeans.contain(RpcServer.class, context)
 					|| OwnBeans.contain(ClusterMembership.class, context);
 			if (node && CloudPlatform.KUBERNETES.isActive(context.getEnvironment())) {
-				StartupWarning.MISSING_WEB_SERVER.report(logger,
+				return List.of(Finding.warning(StartupWarning.MISSING_WEB_SERVER, "",
 						"This node runs on Kubernetes without a web server, so HTTP probes fail and Prometheus "
 								+ "cannot scrape it. Add org.springframework.boot:spring-boot-starter-webflux or "
 								+ "spring-boot-starter-webmvc to its dependencies, and do not set "
-								+ "'spring.main.web-application-type' to 'none'");
+								+ "'spring.main.web-application-type' to 'none'"));
 			}
+			return List.of();
 		};
 	}
 

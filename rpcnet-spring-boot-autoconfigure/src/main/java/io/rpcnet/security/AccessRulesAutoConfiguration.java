@@ -1,26 +1,24 @@
 package io.rpcnet.security;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 
+import io.rpcnet.internal.check.StartupCheckRunner;
+import io.rpcnet.internal.check.security.MethodSecurity;
+import io.rpcnet.internal.check.security.UnprotectedMethods;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.jwt.ApplicationBeans;
-import io.rpcnet.internal.log.StartupWarnings;
-import io.rpcnet.internal.migration.OtherServerReview;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.RuleSettings;
-import io.rpcnet.internal.security.review.MethodSecurity;
-import io.rpcnet.internal.security.review.UnprotectedMethods;
 import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.JwtProperties;
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 
 /**
  * Auto-configuration of the access rules that authorize calls.
@@ -30,42 +28,22 @@ import io.rpcnet.internal.settings.JwtProperties;
 @AutoConfiguration
 @ConditionalOnRpcServer
 @EnableConfigurationProperties(SecurityProperties.class)
+@Import(StartupCheckAutoConfiguration.class)
 public final class AccessRulesAutoConfiguration {
 
 	@Bean
 	AccessRules rpcAccessRules(SecurityProperties properties, Environment environment,
-			ConfigurableListableBeanFactory beans) {
+			ConfigurableListableBeanFactory beans, StartupCheckRunner checks) {
 		RuleSettings settings = RuleSettings.read(properties, environment,
 				ApplicationProperties.readBy(beans, SecurityProperties.class));
 		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);
 		ApplicationBeans own = new ApplicationBeans(beans);
 		boolean filterChain = own.hasFilterChain();
 		MethodSecurity methods = MethodSecurity.of(beans::containsBean);
+		UnprotectedMethods unprotected = new UnprotectedMethods(filterChain, methods);
 		return new AccessRules(settings, (contract) -> filterChain && PatternMatchUtils.simpleMatch(offered, contract),
 				methods.enabled() || own.hasIssuer(JwtProperties.of(environment)),
-				new UnprotectedMethods(filterChain, methods, StartupWarnings.current())::check);
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(name = OtherServerReview.GRPC_SERVICE)
-	static class GrpcConfiguration {
-
-		@Bean
-		SmartInitializingSingleton rpcGrpcReview(AccessRules rules, ConfigurableListableBeanFactory beans) {
-			return OtherServerReview.ofGrpc(rules, beans);
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(name = OtherServerReview.DUBBO_SERVICE)
-	static class DubboConfiguration {
-
-		@Bean
-		SmartInitializingSingleton rpcDubboReview(AccessRules rules, ConfigurableListableBeanFactory beans) {
-			return OtherServerReview.ofDubbo(rules, beans);
-		}
-
+				(decided, current) -> checks.report(unprotected.find(decided, current)));
 	}
 
 }

@@ -14,12 +14,12 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.util.ReflectionUtils;
 
+import io.rpcnet.internal.check.migration.ExportedController;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.migration.ExportedController;
 import io.rpcnet.internal.server.HandlerScope;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.ServiceMethod;

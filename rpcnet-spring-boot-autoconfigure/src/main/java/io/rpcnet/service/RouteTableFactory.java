@@ -5,18 +5,10 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.stereotype.Controller;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.unit.DataSize;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.codec.PayloadCodec;
@@ -26,7 +18,6 @@ import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.export.CallerCacheKeys;
 import io.rpcnet.internal.export.CatalogService;
-import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.NonServiceBeans;
 import io.rpcnet.internal.export.ServiceBean;
@@ -63,7 +54,7 @@ record RouteTableFactory(ConfigurableApplicationContext application, ObjectProvi
 		ObjectProvider<NodeManagement> management, ObjectProvider<RouteForwarder> forwarder) {
 
 	/**
-	 * Create the routes, and report the features of services that would not work.
+	 * Create the routes.
 	 * @param handlers the scheduler of blocking handlers
 	 */
 	RouteTable create(ServerProperties server, HandlerProperties properties, ObjectProvider<PayloadCodec> codecs,
@@ -79,29 +70,13 @@ record RouteTableFactory(ConfigurableApplicationContext application, ObjectProvi
 				PayloadCodecs.with(codecs.orderedStream().toList(), ApplicationJacksonFactory.create(beans)),
 				ListedErrorsReader.read(this.application.getEnvironment(), beans.getBeanClassLoader()), handlers,
 				this.monitor.get());
-		checkControllerFeatures(services, routes, server, beans);
-		if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
-			CommittedErrors.check(routes, beans.getBeanProvider(TransactionAttributeSource.class));
-		}
 		checkCacheKeys(routes, beans);
 		addBuiltInServices(routes, beans);
 		this.rules.ifAvailable(routes::protect);
 		new ArgumentChecksFactory(beans).install(routes, properties);
 		configureHandlers(routes, properties, HandlerSchedulers.isVirtual(handlers));
+		this.application.addApplicationListener(new FormatPreparation(routes));
 		return routes;
-	}
-
-	private void checkControllerFeatures(List<ServiceBean> services, RouteTable routes, ServerProperties server,
-			ListableBeanFactory beans) {
-		boolean mapped = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, RpcExceptionMapper.class, true,
-				false).length > 0;
-		services.forEach((service) -> ControllerFeatures.check(service.type().get(), mapped));
-		routes.contracts()
-			.forEach((contract) -> ControllerFeatures.checkFileSize(contract,
-					beans.containsBean("multipartResolver")
-							&& AnnotatedElementUtils.hasAnnotation(routes.serviceType(contract), Controller.class),
-					(name) -> Binder.get(this.application.getEnvironment()).bind(name, DataSize.class).orElse(null),
-					server.maxPayloadSize()));
 	}
 
 	private static void checkCacheKeys(RouteTable routes, BeanFactory beans) {

@@ -4,12 +4,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
@@ -17,7 +14,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
-import org.springframework.core.env.Environment;
 import reactor.core.scheduler.Scheduler;
 
 import io.rpcnet.cluster.ClusterMembership;
@@ -32,7 +28,6 @@ import io.rpcnet.internal.condition.ConditionalOnRpcServer;
 import io.rpcnet.internal.connection.ConnectionAcceptor;
 import io.rpcnet.internal.context.CallLocals;
 import io.rpcnet.internal.export.BuiltInRuntimeHints;
-import io.rpcnet.internal.migration.ControllerReview;
 import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.NodeRuntimeHints;
@@ -52,6 +47,7 @@ import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.observability.AccessLogProperties;
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 import io.rpcnet.transport.TransportAutoConfiguration;
@@ -65,7 +61,7 @@ import io.rpcnet.transport.TransportAutoConfiguration;
 @ConditionalOnRpcServer
 @EnableConfigurationProperties({ HandlerProperties.class, ServerProperties.class, NodeProperties.class,
 		SerializationProperties.class })
-@Import(CallLocals.class)
+@Import({ CallLocals.class, StartupCheckAutoConfiguration.class })
 @ImportRuntimeHints({ BuiltInRuntimeHints.class, NodeRuntimeHints.class })
 public final class RpcServiceAutoConfiguration {
 
@@ -91,18 +87,6 @@ public final class RpcServiceAutoConfiguration {
 		Supplier<CallMonitor> monitor = () -> CallObservers.monitor(accessLog, application.getEnvironment(), monitors);
 		return new RouteTableFactory(application, tlsContexts, monitor, rules, clusterReadiness, management, forwarder)
 			.create(server, properties, codecs, handlers);
-	}
-
-	@Bean
-	ServiceChecks rpcServiceChecks(RouteTable routes) {
-		return new ServiceChecks(routes);
-	}
-
-	@Bean
-	@ConditionalOnWebApplication
-	SmartInitializingSingleton rpcControllerReview(RouteTable routes, ConfigurableListableBeanFactory beans,
-			Environment environment) {
-		return new ControllerReview(routes, beans, environment);
 	}
 
 	@Bean

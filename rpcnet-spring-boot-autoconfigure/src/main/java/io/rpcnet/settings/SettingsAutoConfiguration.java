@@ -5,27 +5,21 @@ import java.util.List;
 import java.util.Objects;
 
 import org.springframework.aot.AotDetector;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.ConfigurationPropertiesBindHandlerAdvisor;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
-import org.springframework.core.io.ResourceLoader;
-import org.springframework.core.io.support.ResourcePatternUtils;
 
 import io.rpcnet.internal.condition.BuildTimeDecisions;
 import io.rpcnet.internal.condition.OnSettingsCondition;
-import io.rpcnet.internal.migration.DubboFilters;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.EmptySettingsBindHandler;
 import io.rpcnet.internal.settings.RawPropertyText;
@@ -35,8 +29,8 @@ import io.rpcnet.internal.settings.UnknownSettingsPostProcessor;
 import io.rpcnet.lifecycle.WarningProperties;
 
 /**
- * Auto-configuration of the validation and binding of configuration properties, and of
- * the check of Dubbo's filters. Does nothing if no {@code rpcnet} property is set.
+ * Auto-configuration of the validation and binding of configuration properties. Does
+ * nothing if no {@code rpcnet} property is set.
  *
  * @since 0.1.0
  */
@@ -68,17 +62,6 @@ public final class SettingsAutoConfiguration {
 			.toList();
 		RawPropertyText ours = new RawPropertyText(environment, prefixes);
 		return (parent) -> new EmptySettingsBindHandler(new UnitlessDurationBindHandler(parent, ours), ours);
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(name = DubboFilters.FILTER)
-	static class DubboConfiguration {
-
-		@Bean
-		SmartInitializingSingleton rpcDubboFilters(ResourceLoader resources) {
-			return new DubboFilters(ResourcePatternUtils.getResourcePatternResolver(resources));
-		}
-
 	}
 
 }

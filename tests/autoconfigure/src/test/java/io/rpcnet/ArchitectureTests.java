@@ -58,11 +58,11 @@ class ArchitectureTests {
 	 * The packages below {@code io.rpcnet.internal}, from the highest layer to the
 	 * lowest. Each uses only packages of lower layers.
 	 */
-	private static final List<Set<String>> LAYERS = List.of(Set.of("check.service"), Set.of("check"),
-			Set.of("condition"), Set.of("injection", "http.adapter"),
-			Set.of("http", "migration"), Set.of("http.openapi"), Set.of("http.catalog"), Set.of("proxy", "web", "page"),
-			Set.of("operations.endpoint"), Set.of("operations"), Set.of("operations.view"),
-			Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
+	private static final List<Set<String>> LAYERS = List.of(
+			Set.of("check.migration", "check.security", "check.service"), Set.of("check"), Set.of("condition"),
+			Set.of("injection", "http.adapter"), Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"),
+			Set.of("proxy", "web", "page"), Set.of("operations.endpoint"), Set.of("operations"),
+			Set.of("operations.view"), Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
 			Set.of("client", "server", "cloud"), Set.of("server.route", "client.result", "client.settings"),
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),
 			Set.of("balancer.strategy"), Set.of("balancer.node"),
@@ -95,7 +95,7 @@ class ArchitectureTests {
 			MembershipFactory: the state of the listener, without creating it
 			NodeManagementFactory: the parts that a child context may replace
 			NodeSource: the application's own services and HTTP clients
-			RouteTableFactory: the services, and their transactions and caches
+			RouteTableFactory: the services and their caches
 			ServerRuntimeFactory: the optional beans of Spring Security and JPA
 			TokenSettingsReader: the beans that properties name, and the optional OAuth 2 client
 			TokenCallersFactory: the web stack, whose decoder and introspector apply
@@ -116,7 +116,6 @@ class ArchitectureTests {
 			PartialCallLocals: finds the other beans of a type while one is in creation
 			# Services
 			FactoryMethodServices: finds services in the bytecode of @Bean methods
-			HiddenServices: finds services that are not exported
 			NonServiceBeans: finds annotations of services on other beans
 			RpcServiceAotProcessor: registers hints for each service bean
 			ServiceBeans: lists the services
@@ -130,20 +129,14 @@ class ArchitectureTests {
 			CollectionCandidates: keeps client beans out of injected collections
 			CompetingBeans: finds the other beans with the type of a contract
 			FallbackBeans: reads the contract from the definition of a fallback
-			HttpClientFeatures: finds the beans that configure an HTTP client
+			FeignClients: finds the Feign client of a contract
 			InjectedClient: resolves an injection point
 			InjectionPointScanner: finds @RpcClient in bean definitions
 			MissingClientFailureAnalyzer: explains a missing client bean
 			ProtocolSwitch: replaces the beans of HTTP clients
 			RpcClientAotProcessor: registers hints for the HTTP clients that RPC can replace
 			RpcClientRegistrar: registers the clients of @ImportRpcClients
-			# Migration from HTTP
-			BeanOrigin: describes beans without creating them
-			ControllerReview: lists the beans that affect controllers
-			HttpClientReview: lists the beans that affect HTTP clients
-			HttpTokenChecks: creates and lists the security filter chains
-			OtherServerReview: lists the services and interceptors of gRPC and Dubbo
-			TokenFilter: compares the objects of a security filter with the beans
+			SwitchedClients: keeps the contexts of Feign clients
 			# The configuration of the application
 			ApplicationBeans: separates the application's security beans from those of Boot
 			ApplicationProperties: finds the @ConfigurationProperties beans
@@ -155,9 +148,7 @@ class ArchitectureTests {
 			UnknownSettingsPostProcessor: finds properties that no bean reads
 			UnsetSettingsPostProcessor: makes bean definitions lazy
 			# The hierarchy and the lifecycle of contexts
-			ChildContextServices: finds services in another context than the listener
 			ChildEvents: finds the context that has published an event
-			ChildNodeCheck: finds the parts that a node inherits
 			ClientResourcePostProcessor: changes the order in which beans are destroyed
 			DevToolsRestartListener: checks whether a restart has lost the listener
 			StartupWarningsListener: registers a singleton before the context is refreshed

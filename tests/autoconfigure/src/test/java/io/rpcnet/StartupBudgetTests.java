@@ -35,7 +35,7 @@ class StartupBudgetTests {
 	@ParameterizedTest(name = "{0}")
 	@CsvSource(delimiter = '|', textBlock = """
 			# Application | beans | classes and lambdas
-			Unused        |    31 |  203
+			Unused        |    32 |  203
 			OneService    |    84 | 1136
 			""")
 	void startupStaysWithinItsBudget(String application, int beans, int classes, @TempDir Path directory)

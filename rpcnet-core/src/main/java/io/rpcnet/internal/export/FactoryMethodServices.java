@@ -99,7 +99,7 @@ public final class FactoryMethodServices {
 		}
 	}
 
-	static boolean isService(Class<?> type) {
+	public static boolean isService(Class<?> type) {
 		return AnnotatedElementUtils.hasAnnotation(type, RpcService.class);
 	}
 

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.log;
 
 import java.util.Locale;
-import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -67,11 +66,12 @@ public enum StartupWarning {
 	/**
 	 * A service relies on something that does not apply to RPC calls, such as an
 	 * {@code @ExceptionHandler}, a servlet filter, a gRPC interceptor or a Dubbo filter.
-	 * Or gRPC or Dubbo calls can bypass its access rules.
+	 * An error if RPC calls to a controller skip a filter, an interceptor, body advice, a
+	 * binder or an argument resolver.
 	 * <p>
 	 * Fix: Add the replacement that the message names, such as an
 	 * {@code RpcExceptionMapper} or an {@code RpcServerInterceptor}, and then ignore the
-	 * warning.
+	 * finding.
 	 */
 	CONTROLLER_FEATURE,
 
@@ -92,22 +92,6 @@ public enum StartupWarning {
 	 * this way, or to 1 otherwise.
 	 */
 	DIRECTOR_READINESS,
-
-	/**
-	 * The fallback of a Feign client does not apply to its RPC calls.
-	 * <p>
-	 * Fix: Let the fallback implement {@code RpcFallback}.
-	 */
-	FEIGN_FALLBACK,
-
-	/**
-	 * A request interceptor of Feign does not apply to RPC calls, so its headers are not
-	 * sent.
-	 * <p>
-	 * Fix: Set {@code rpcnet.client.token.relay} for the user's token. Send other values
-	 * with an {@code RpcCallLocal} or an {@code RpcClientInterceptor}.
-	 */
-	FEIGN_INTERCEPTOR,
 
 	/**
 	 * The maximum frame size is too small for the 128 KB fragments that typed clients
@@ -137,8 +121,8 @@ public enum StartupWarning {
 
 	/**
 	 * A service, or one of its methods, is not exported. For example, its {@code @Bean}
-	 * method returns a type without {@code @RpcService}, the bean is in another
-	 * application context, or the service overrides a default method of the contract.
+	 * method returns a type without {@code @RpcService}, or the bean is in another
+	 * application context. An error if it overrides a default method of the contract.
 	 * <p>
 	 * Fix: Depending on the message, annotate the {@code @Bean} method, move the bean,
 	 * make the method abstract, or set {@code rpcnet.server.enabled} to {@code true}.
@@ -156,9 +140,10 @@ public enum StartupWarning {
 	HTTP_AUTHENTICATION,
 
 	/**
-	 * An option or extension of an HTTP client does not apply to its RPC calls.
+	 * An option or extension of an HTTP client does not apply to its RPC calls. An error
+	 * for interceptors, default headers and unknown extensions.
 	 * <p>
-	 * Fix: Add the replacement that the message names, and then ignore the warning.
+	 * Fix: Add the replacement that the message names, and then ignore the finding.
 	 */
 	HTTP_CLIENT_OPTION,
 
@@ -193,7 +178,7 @@ public enum StartupWarning {
 	/**
 	 * A Bean Validation constraint is not applied to RPC calls, because the application
 	 * has no validator, the constraint is invalid or in an unsupported place, or only the
-	 * service class declares it.
+	 * service class declares it. An error if there is a validator.
 	 * <p>
 	 * Fix: Depending on the message, add {@code spring-boot-starter-validation}, move the
 	 * constraint to the contract, correct it, or register a {@code ValueExtractor} for
@@ -202,16 +187,17 @@ public enum StartupWarning {
 	IGNORED_CONSTRAINT,
 
 	/**
-	 * A service has no {@code @RpcContract}, and implements either several interfaces or
-	 * none, so it may export methods by accident.
+	 * A service has no {@code @RpcContract}, so it may export methods by accident. A
+	 * warning if it implements no interface, and an error if it implements several.
 	 * <p>
 	 * Fix: Annotate the interfaces that you want to export.
 	 */
 	IMPLICIT_CONTRACT,
 
 	/**
-	 * {@code @RpcContract} is on a type that is not exported, {@code @ImportRpcClients}
-	 * finds no contract, or {@code @RpcClient} is on a static member.
+	 * {@code @RpcContract} is on a type that is not exported (an error),
+	 * {@code @ImportRpcClients} finds no contract, or {@code @RpcClient} is on a static
+	 * member.
 	 * <p>
 	 * Fix: Annotate the exported type, list the contracts or their packages in
 	 * {@code @ImportRpcClients}, or remove {@code static}.
@@ -246,16 +232,16 @@ public enum StartupWarning {
 	LOST_PROPERTY,
 
 	/**
-	 * HTTP clients of different services have the same contract, so they call the same
-	 * nodes over RPC.
+	 * Error: HTTP clients of different services have the same contract, so they call the
+	 * same nodes over RPC.
 	 * <p>
 	 * Fix: Give each service a separate contract.
 	 */
 	MERGED_CLIENTS,
 
 	/**
-	 * A method has an access rule in only one of the contracts that declare it. An error
-	 * if its annotation of Spring Security is not enforced.
+	 * Error: a method has an access rule in only one of the contracts that declare it, or
+	 * its annotation of Spring Security is not enforced.
 	 * <p>
 	 * Fix: Add {@code @RequiresPermission} or {@code @EnableMethodSecurity}.
 	 */
@@ -288,7 +274,7 @@ public enum StartupWarning {
 	MISSING_WEB_SERVER,
 
 	/**
-	 * Spring Boot's size limits for multipart requests do not apply to the files of RPC
+	 * The configured size limit for multipart requests does not apply to the files of RPC
 	 * calls.
 	 * <p>
 	 * Fix: Lower {@code rpcnet.server.max-payload-size}, or check the size in the
@@ -480,14 +466,6 @@ public enum StartupWarning {
 	 */
 	public void failFor(Object subject, String format, @Nullable Object... arguments) {
 		StartupWarnings.current().fail(this, subject.toString(), MessageFormatter.basicArrayFormat(format, arguments));
-	}
-
-	/**
-	 * Log several warnings as one message. Each can be ignored separately.
-	 * @param items the text of each warning, by its subject
-	 */
-	public void reportItems(Logger logger, String heading, Map<String, String> items) {
-		StartupWarnings.current().reportItems(this, logger, heading, items);
 	}
 
 }

@@ -3,8 +3,6 @@ package io.rpcnet.internal.log;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -125,17 +123,6 @@ public final class StartupWarnings {
 		String line = register(warning, subject, message);
 		if (line != null) {
 			logger.warn("{}", line);
-		}
-	}
-
-	void reportItems(StartupWarning warning, Logger logger, String heading, Map<String, String> items) {
-		List<String> lines = items.entrySet()
-			.stream()
-			.map((item) -> register(warning, item.getKey(), item.getValue()))
-			.filter(Objects::nonNull)
-			.toList();
-		if (!lines.isEmpty()) {
-			logger.warn("{}", list(heading, lines));
 		}
 	}
 

@@ -15,13 +15,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.JwtProperties;
 import io.rpcnet.security.DefaultRule;
 import io.rpcnet.security.SecurityProperties;
@@ -33,8 +30,6 @@ import io.rpcnet.security.SecurityProperties;
 public final class AccessRules {
 
 	static final String CONTRACTS = SecurityKeys.PREFIX + ".contracts";
-
-	private static final Logger logger = LoggerFactory.getLogger(AccessRules.class);
 
 	private final RuleSettings settings;
 
@@ -190,9 +185,6 @@ public final class AccessRules {
 			else if (common != null) {
 				rules.put(method, common);
 			}
-			else if (annotated.isClosedElsewhere(method)) {
-				warnOfOpen(method, service);
-			}
 		}
 		return rules;
 	}
@@ -205,12 +197,6 @@ public final class AccessRules {
 			.findFirst()
 			.map((other) -> settings.of(contract, other))
 			.orElse(null);
-	}
-
-	private static void warnOfOpen(ContractMethod method, ExportedContract service) {
-		StartupWarning.MISSING_ACCESS_RULE.reportFor(method.service(), logger,
-				"'{}' has no access rule, although {} has a rule for the same method of another contract",
-				method.route(), service.service().getName());
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
 
 /**
  * A contract with the service that implements it.
@@ -16,5 +17,10 @@ import io.rpcnet.internal.contract.Contract;
  * @param siblings all contracts that the service implements, including this one
  */
 public record ExportedContract(Contract contract, Class<?> service, @Nullable Method factory, List<Contract> siblings) {
+
+	/** Return whether another contract of the service has a rule for the same method. */
+	public boolean isClosedElsewhere(ContractMethod method) {
+		return this.siblings.size() > 1 && new AnnotatedRules(this).isClosedElsewhere(method);
+	}
 
 }

@@ -1,9 +1,12 @@
 package io.rpcnet.internal.check;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -30,6 +33,20 @@ public final class ApplicationView {
 		return this.routes;
 	}
 
+	/** Return the services of this context. */
+	public List<RouteTable.Service> services() {
+		return (this.routes != null) ? this.routes.services() : List.of();
+	}
+
+	/** Return the findings of several checks. */
+	public List<Finding> findings(Collection<? extends StartupCheck> checks) {
+		List<Finding> findings = new ArrayList<>();
+		for (StartupCheck check : checks) {
+			findings.addAll(check.check(this));
+		}
+		return findings;
+	}
+
 	/** Return the contracts that this context exports, without the built-in ones. */
 	public List<Contract> contracts() {
 		return (this.routes != null) ? this.routes.contracts() : List.of();
@@ -38,6 +55,12 @@ public final class ApplicationView {
 	/** Return the beans and their definitions, which a check must not change. */
 	public ConfigurableListableBeanFactory beans() {
 		return this.context.getBeanFactory();
+	}
+
+	/** Return whether this is a servlet or reactive web application. */
+	public boolean isWeb() {
+		// The session scope avoids the optional classes of Spring MVC
+		return this.context instanceof ReactiveWebApplicationContext || beans().getRegisteredScope("session") != null;
 	}
 
 	public Environment environment() {

@@ -23,7 +23,7 @@ import io.rpcnet.security.DpopWithoutProof;
  */
 public record HttpAuthenticator(@Nullable CallGate gate, @Nullable FilterChainCallers chain) {
 
-	boolean verifiesTokens() {
+	public boolean verifiesTokens() {
 		return this.gate != null && this.gate.verifiesTokens();
 	}
 

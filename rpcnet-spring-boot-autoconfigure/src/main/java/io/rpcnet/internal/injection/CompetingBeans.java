@@ -21,7 +21,6 @@ import io.rpcnet.client.RpcClientProperties.Protocol;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.log.StartupWarning;
-import io.rpcnet.internal.migration.HttpClientReview;
 
 /**
  * Handles the other beans that have the type of a contract: HTTP clients are switched,
@@ -38,7 +37,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 
 	private final ContractProtocols protocols;
 
-	private final HttpClientReview review;
+	private final SwitchedClients switched = new SwitchedClients();
 
 	private final ProtocolSwitch protocolSwitch;
 
@@ -51,8 +50,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 		this.injectedByType = injectedByType;
 		this.beans = beans;
 		this.protocols = ContractProtocols.read(InjectionPointScanner.environment(beans));
-		this.review = new HttpClientReview(beans, InjectionPointScanner.environment(beans));
-		this.protocolSwitch = new ProtocolSwitch(beans, this.protocols, this.review);
+		this.protocolSwitch = new ProtocolSwitch(beans, this.protocols, this.switched);
 	}
 
 	/** Return the names of the beans that compete with the client bean of a contract. */
@@ -69,7 +67,7 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 		// Unlike a bean, it then precedes all ordered post-processors
 		beans.addBeanPostProcessor(this.protocolSwitch);
 		if (this.protocols.areSet()) {
-			beans.registerSingleton("rpcHttpClientReview", this.review);
+			beans.registerSingleton(SwitchedClients.BEAN, this.switched);
 		}
 		if (beans instanceof DefaultListableBeanFactory factory) {
 			factory.setAutowireCandidateResolver(

@@ -59,7 +59,7 @@ public final class FallbackBeans {
 		}
 	}
 
-	static @Nullable String findName(Class<?> contract, ConfigurableListableBeanFactory beans) {
+	public static @Nullable String findName(Class<?> contract, ConfigurableListableBeanFactory beans) {
 		Stream.of(beans.getBeanNamesForType(RpcFallback.class, true, false))
 			.forEach((name) -> requireContract(name, beans));
 		List<String> found = OwnBeans.find(beans, (context) -> namesFor(contract, context));

@@ -63,7 +63,11 @@ public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFacto
 	}
 
 	static boolean isMock(Object bean) {
-		return AopProxyUtils.ultimateTargetClass(bean).getName().contains(MOCKITO_CLASS);
+		return isMockClass(AopProxyUtils.ultimateTargetClass(bean));
+	}
+
+	public static boolean isMockClass(Class<?> type) {
+		return type.getName().contains(MOCKITO_CLASS);
 	}
 
 	static boolean mayBeContract(Class<?> type) {

@@ -25,7 +25,6 @@ import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.DefaultMethods;
 import io.rpcnet.internal.contract.Signatures;
-import io.rpcnet.internal.migration.HttpClientReview;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
@@ -39,15 +38,12 @@ final class ProtocolSwitch implements BeanPostProcessor {
 
 	private final ContractProtocols protocols;
 
-	private final HttpClientFeatures features;
-
-	private final HttpClientReview review;
+	private final SwitchedClients review;
 
 	private final Set<String> switched = ConcurrentHashMap.newKeySet();
 
-	ProtocolSwitch(ConfigurableListableBeanFactory beans, ContractProtocols protocols, HttpClientReview review) {
+	ProtocolSwitch(ConfigurableListableBeanFactory beans, ContractProtocols protocols, SwitchedClients review) {
 		this.beans = beans;
-		this.features = new HttpClientFeatures(beans);
 		this.protocols = protocols;
 		this.review = review;
 	}
@@ -75,7 +71,7 @@ final class ProtocolSwitch implements BeanPostProcessor {
 			Object client = RpcClientFactoryBean.require(this.beans.getBeanProvider(RpcClientFactory.class), contract)
 				.create(contract);
 			Stream.of(interfaces).forEach((type) -> route(type, contract, client, targets));
-			this.review.add(this.features.check(name, interfaces[0], contract));
+			this.review.add(new SwitchedClients.Client(name, interfaces[0], contract));
 			LoggerFactory.getLogger(ProtocolSwitch.class)
 				.info("The HTTP client '{}' calls '{}' over RPC{}", name, Contract.nameOf(contract),
 						name.contains("#") ? ". The client that HttpServiceProxyRegistry returns stays on HTTP" : "");
@@ -95,7 +91,7 @@ final class ProtocolSwitch implements BeanPostProcessor {
 		}
 		String handler = Proxy.getInvocationHandler(proxy).getClass().getName();
 		return handler.startsWith("feign.") || (!handler.startsWith("io.rpcnet.internal.")
-				&& HttpClientFeatures.annotation(proxy.getClass()).isPresent());
+				&& FeignClients.annotation(proxy.getClass()).isPresent());
 	}
 
 	// The HTTP interface may redeclare the methods, in order to annotate them

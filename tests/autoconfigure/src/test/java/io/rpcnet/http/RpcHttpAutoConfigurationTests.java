@@ -36,6 +36,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.http.catalog.HttpSettings;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,7 +47,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RpcHttpAutoConfigurationTests {
 
 	private final ApplicationContextRunner withoutServices = new ApplicationContextRunner()
-		.withConfiguration(AutoConfigurations.of(RpcHttpAutoConfiguration.class));
+		.withConfiguration(AutoConfigurations.of(RpcHttpAutoConfiguration.class, StartupCheckAutoConfiguration.class));
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.standalone().webServer();

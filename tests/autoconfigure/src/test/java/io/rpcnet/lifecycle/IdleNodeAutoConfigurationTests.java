@@ -11,6 +11,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
@@ -24,7 +25,7 @@ import static org.mockito.Mockito.mock;
 class IdleNodeAutoConfigurationTests {
 
 	private static final AutoConfigurations CONFIGURATIONS = AutoConfigurations.of(SslAutoConfiguration.class,
-			TransportAutoConfiguration.class, IdleNodeAutoConfiguration.class);
+			TransportAutoConfiguration.class, IdleNodeAutoConfiguration.class, StartupCheckAutoConfiguration.class);
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(CONFIGURATIONS);

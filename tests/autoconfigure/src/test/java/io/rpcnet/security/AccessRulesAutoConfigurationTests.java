@@ -4,7 +4,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,8 +13,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -38,7 +35,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link AccessRulesAutoConfiguration}, mostly for settings that make the
  * startup fail.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class AccessRulesAutoConfigurationTests {
 
 	private static final String DESK = "rpcnet.security.contracts[shop.Desk].";
@@ -180,10 +176,13 @@ class AccessRulesAutoConfigurationTests {
 	}
 
 	@Test
-	void methodThatOnlyAnotherContractClosesIsToldOf(CapturedOutput output) {
-		this.contextRunner.withUserConfiguration(TwoContracts.class)
-			.run((context) -> assertThat(output.toString().lines())
-				.anyMatch((line) -> line.contains("'shop.Open.list'") && line.contains(TwoContracts.class.getName())));
+	void ruleInOnlyOneOfTwoContractsPreventsStartupUnlessTheDefaultDenies() {
+		ApplicationContextRunner runner = this.contextRunner.withUserConfiguration(TwoContracts.class);
+		runner.run((context) -> assertThat(context).getFailure()
+			.rootCause()
+			.hasMessageContainingAll("[list] of 'shop.Open'", "[missing-access-rule:shop.Open]"));
+		runner.withPropertyValues("rpcnet.security.default-rule=deny")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@EnableMethodSecurity

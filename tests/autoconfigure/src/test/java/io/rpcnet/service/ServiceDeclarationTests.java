@@ -61,16 +61,18 @@ class ServiceDeclarationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { AnnotatedService.class, LocalService.class })
-	void annotationOnATypeThatIsNotExportedWarns(Class<?> service, CapturedOutput output) {
-		start(service);
-		assertThat(output).contains("in version 1", "[ineffective-annotation:" + service.getName());
+	void annotationOnATypeThatIsNotExportedPreventsStartup(Class<?> service) {
+		assertThatRuntimeException().isThrownBy(() -> start(service))
+			.havingRootCause()
+			.withMessageContainingAll("in version 1", "[ineffective-annotation:" + service.getName());
 	}
 
 	@Test
-	void overriddenDefaultMethodWarns(CapturedOutput output) {
-		start(OverridingService.class);
-		assertThat(output).contains("default methods [discount] of 'Prices'",
-				"[hidden-service:" + OverridingService.class.getName());
+	void overriddenDefaultMethodPreventsStartup() {
+		assertThatRuntimeException().isThrownBy(() -> start(OverridingService.class))
+			.havingRootCause()
+			.withMessageContainingAll("default methods [discount] of 'Prices'",
+					"[hidden-service:" + OverridingService.class.getName());
 	}
 
 	@Test

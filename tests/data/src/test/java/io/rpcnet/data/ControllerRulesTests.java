@@ -43,6 +43,7 @@ import io.rpcnet.client.RpcClientFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for the rules of controllers that also apply to handlers.
@@ -56,7 +57,8 @@ class ControllerRulesTests {
 	private static final NodesExtension nodes = NodesExtension.withGossip()
 		.webServer()
 		.properties("rpcnet.client.wait-for-worker=60s", "rpcnet.client.timeout=60s",
-				"rpcnet.http.contracts=shop.Orders", "rpcnet.http.anonymous=shop.Orders");
+				"rpcnet.http.contracts=shop.Orders",
+				"rpcnet.http.anonymous=shop.Orders", "rpcnet.warnings.ignore=ignored-constraint");
 
 	private static ConfigurableApplicationContext node;
 
@@ -69,12 +71,18 @@ class ControllerRulesTests {
 	}
 
 	@Test
-	void unsupportedConstraintLeavesAllOthersInForce(CapturedOutput output) {
+	void unsupportedConstraintLeavesAllOthersInForce() {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> refunds.all(List.of(NEGATIVE)))
 			.withMessageContaining("'refunds[0].cents' must");
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> refunds.boxed(-1, new Box<>(1)))
 			.withMessageContaining("'count' must");
-		assertThat(output).containsOnlyOnce("[ignored-constraint").contains("constraints of the methods [boxed]");
+	}
+
+	@Test
+	void unsupportedConstraintPreventsStartup() {
+		assertThatRuntimeException().isThrownBy(() -> nodes.start(Shop.class, "--rpcnet.warnings.ignore=plaintext"))
+			.havingRootCause()
+			.withMessageContainingAll("[ignored-constraint", "constraints of the methods [boxed]");
 	}
 
 	@Test

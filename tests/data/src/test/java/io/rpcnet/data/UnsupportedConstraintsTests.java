@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 @ExtendWith(OutputCaptureExtension.class)
 class UnsupportedConstraintsTests {
 
-	private static final String WARNING = "[ignored-constraint:shop.Shelves]";
+	private static final String ERROR = "[ignored-constraint:shop.Shelves]";
 
 	/** An argument that violates the constraint, for each method that has one. */
 	private static final Map<String, String> INVALID = Map.ofEntries(Map.entry("nested", "[[0]]"),
@@ -55,27 +55,23 @@ class UnsupportedConstraintsTests {
 				"spring.autoconfigure.exclude=" + DataSourceAutoConfiguration.class.getName());
 
 	@Test
-	void exactlyTheMethodsThatAcceptAnInvalidArgumentAreReported(CapturedOutput output) {
-		Shelves shelves = start().getBean(RpcClientFactory.class).create(Shelves.class);
+	void exactlyTheMethodsThatAcceptAnInvalidArgumentAreReported() {
+		Shelves shelves = start("--rpcnet.warnings.ignore=ignored-constraint").getBean(RpcClientFactory.class)
+			.create(Shelves.class);
 		Set<String> accepting = new TreeSet<>();
 		Stream.of(Shelves.class.getMethods())
 			.filter((method) -> INVALID.containsKey(method.getName()) && acceptsInvalidArgument(shelves, method))
 			.forEach((method) -> accepting.add(method.getName()));
 		assertThat(accepting).hasSize(7);
-		assertThat(output).containsOnlyOnce(WARNING).contains("Some constraints of the methods " + accepting);
-	}
-
-	@Test
-	void warningFailsTheStartup() {
-		assertThatRuntimeException()
-			.isThrownBy(() -> start("--rpcnet.warnings.fail=true", "--rpcnet.warnings.ignore=plaintext"))
-			.withMessageContaining(WARNING);
+		assertThatRuntimeException().isThrownBy(this::start)
+			.havingRootCause()
+			.withMessageContainingAll(ERROR, "Some constraints of the methods " + accepting);
 	}
 
 	@Test
 	void whenValidationIsTurnedOffThenNothingIsReported(CapturedOutput output) {
 		start("--rpcnet.server.handlers.validate-arguments=false");
-		assertThat(output).doesNotContain(WARNING);
+		assertThat(output).doesNotContain(ERROR);
 	}
 
 	private ConfigurableApplicationContext start(String... arguments) {

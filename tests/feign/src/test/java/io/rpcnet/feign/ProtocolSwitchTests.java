@@ -2,7 +2,6 @@ package io.rpcnet.feign;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import feign.RequestInterceptor;
 import feign.codec.ErrorDecoder;
@@ -46,6 +45,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.cluster.ClusterMembership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -64,7 +64,8 @@ class ProtocolSwitchTests {
 
 	@RegisterExtension
 	private final NodesExtension callers = NodesExtension.withGossip()
-		.properties("rpcnet.client.timeout=60s", "rpcnet.client.wait-for-worker=60s");
+		.properties("rpcnet.client.timeout=60s", "rpcnet.client.wait-for-worker=60s",
+				"rpcnet.warnings.ignore=http-client-option:*/tenantHeader");
 
 	@BeforeAll
 	static void start() {
@@ -78,8 +79,8 @@ class ProtocolSwitchTests {
 		assertThat(List.of(echo.protocol(1), echo.byDefault(), echo.onlyHttp())).containsExactly(protocol, protocol,
 				"http");
 		assertThat(output).doesNotContain("[hidden-client");
-		assertThat(Stream.of("[feign-fallback:shop.Echo]", "[feign-interceptor:").map(output.getAll()::contains))
-			.containsOnly(protocol.equals("rpc"));
+		assertThat(output.getAll().contains("[http-client-option:shop.Echo/fallback]"))
+			.isEqualTo(protocol.equals("rpc"));
 	}
 
 	@Tag("slow")
@@ -94,29 +95,36 @@ class ProtocolSwitchTests {
 	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(strings = { "rpc", "http" })
-	void httpServiceClientsAreSwitched(String protocol, CapturedOutput output) {
+	void httpServiceClientsAreSwitched(String protocol) {
 		assertThat(caller(WithHttpServices.class, PROTOCOL + protocol,
+				"--rpcnet.warnings.ignore=merged-clients,http-client-option:*/createdByHand",
 				"--spring.http.serviceclient.echo.base-url=" + url())
 			.getBeansOfType(Echo.class)
 			.values()).extracting((echo) -> echo.protocol(1)).containsExactly(protocol, protocol);
-		assertThat(output.getAll().contains("[merged-clients:shop.Echo]")).isEqualTo(protocol.equals("rpc"));
+	}
+
+	@Test
+	void clientsOfDifferentServicesWithOneContractPreventStartup() {
+		assertThatRuntimeException().isThrownBy(() -> caller(WithHttpServices.class, PROTOCOL + "rpc"))
+			.havingRootCause()
+			.withMessageContaining("[merged-clients:shop.Echo]");
 	}
 
 	@Tag("slow")
 	@Test
-	void warningNamesTheOptionsThatNoLongerApply(CapturedOutput output) {
-		String config = "--spring.cloud.openfeign.client.config.";
-		caller(WithFeign.class, PROTOCOL + "rpc", "--rpcnet.client.discovery=spring-cloud",
-				config + "echo.url=" + url(), config + "default.dismiss404=true",
-				config + "echo.defaultRequestHeaders.Tenant=acme");
-		assertThat(output).containsPattern("'dismiss404'.*'url'.*default headers.*\\[http-client-option:shop.Echo]");
+	void urlThatBypassesTheRegistryPreventsStartup() {
+		assertThatRuntimeException()
+			.isThrownBy(() -> caller(WithFeign.class, PROTOCOL + "rpc", "--rpcnet.client.discovery=spring-cloud",
+					"--spring.cloud.openfeign.client.config.echo.url=" + url()))
+			.havingRootCause()
+			.withMessageContaining("[http-client-option:shop.Echo/url]");
 	}
 
 	@Tag("slow")
 	@Test
 	void errorDecoderCausesAWarning(CapturedOutput output) {
 		caller(WithFeign.class, PROTOCOL + "rpc", "--spring.main.sources=" + WithErrorDecoder.class.getName());
-		assertThat(output).containsPattern("an ErrorDecoder .*\\[http-client-option:shop.Echo]");
+		assertThat(output).containsPattern("ErrorDecoder .*\\[http-client-option:application/errorDecoder]");
 	}
 
 	@Tag("slow")

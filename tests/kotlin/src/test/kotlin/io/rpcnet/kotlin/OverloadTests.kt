@@ -5,17 +5,14 @@ import io.rpcnet.RpcMethod
 import io.rpcnet.RpcService
 import kotlinx.coroutines.runBlocking
 import org.assertj.core.api.Assertions.assertThat
+import org.assertj.core.api.Assertions.assertThatRuntimeException
 import org.junit.jupiter.api.AfterAll
 import org.junit.jupiter.api.BeforeAll
 import org.junit.jupiter.api.Test
 import org.junit.jupiter.api.TestInstance
-import org.junit.jupiter.api.extension.ExtendWith
-import org.springframework.boot.test.system.CapturedOutput
-import org.springframework.boot.test.system.OutputCaptureExtension
 
 /** Tests for overloaded and overridden functions, for which the compiler generates further methods. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(OutputCaptureExtension::class)
 class OverloadTests {
 
 	private lateinit var applications: Applications
@@ -42,8 +39,10 @@ class OverloadTests {
 	}
 
 	@Test
-	fun onlyAnOverriddenDefaultFunctionCausesAWarning(output: CapturedOutput) {
-		assertThat(output.all).contains("default methods [overridden] of")
+	fun onlyAnOverriddenDefaultFunctionPreventsStartup() {
+		assertThatRuntimeException().isThrownBy { Applications("test.Texts", OverridingService::class.java) }
+			.havingRootCause()
+			.withMessageContaining("default methods [overridden] of")
 	}
 
 	interface Archive<K> {
@@ -72,7 +71,7 @@ class OverloadTests {
 	}
 
 	@RpcService
-	class TextService : Texts {
+	open class TextService : Texts {
 
 		override suspend fun send(receiver: Any, times: Int) = "any"
 
@@ -81,6 +80,11 @@ class OverloadTests {
 		override fun find() = "all"
 
 		override fun find(key: Long) = "text $key"
+
+	}
+
+	@RpcService
+	class OverridingService : TextService() {
 
 		override fun overridden() = 2
 

@@ -1,5 +1,5 @@
 /**
- * Checks the security configuration as a whole, at startup and after a refresh.
+ * Checks and applies the security configuration after a refresh.
  */
 @NullMarked
 package io.rpcnet.internal.security.review;

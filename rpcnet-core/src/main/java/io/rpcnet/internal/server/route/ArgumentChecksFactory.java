@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.BeanExpressionContext;
 import org.springframework.beans.factory.config.BeanExpressionResolver;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
-import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.context.expression.StandardBeanExpressionResolver;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.convert.ConversionService;
@@ -18,7 +17,6 @@ import org.springframework.format.support.DefaultFormattingConversionService;
 
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ValidatedMethod;
-import io.rpcnet.internal.contract.Validators;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.service.HandlerProperties;
 
@@ -41,15 +39,7 @@ public record ArgumentChecksFactory(ConfigurableBeanFactory beans) {
 				ArgumentValidator.install(contract, routes, properties.validateArguments(),
 						this.beans.getBeanProvider(Validator.class));
 			}
-			if (properties.validateArguments() && !contract.isBuiltIn() && !hasValidator()) {
-				MissingValidator.report(contract, routes.serviceType(contract));
-			}
 		}
-	}
-
-	private boolean hasValidator() {
-		return ValidatedMethod.VALIDATION_PRESENT
-				&& Validators.find(this.beans.getBeanProvider(Validator.class)) != null;
 	}
 
 	// Each call gets its own value, which may be mutable or depend on the time

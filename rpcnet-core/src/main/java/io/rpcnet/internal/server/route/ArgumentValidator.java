@@ -12,14 +12,11 @@ import java.util.function.IntPredicate;
 import java.util.stream.StreamSupport;
 
 import jakarta.validation.ConstraintViolation;
-import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
 import jakarta.validation.Valid;
 import jakarta.validation.Validator;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.core.MethodParameter;
@@ -44,8 +41,6 @@ import io.rpcnet.internal.log.StartupWarning;
  * {@code @Validated}.
  */
 final class ArgumentValidator {
-
-	private static final Logger logger = LoggerFactory.getLogger(ArgumentValidator.class);
 
 	private static final String ADVICE = "Declare constraints on the parameters of the contract, and remove them from the service class";
 
@@ -99,7 +94,6 @@ final class ArgumentValidator {
 					misplaced ? ADVICE + "."
 							: "Remove @Validated from the service class: RpcNet validates its arguments without it.");
 		}
-		UnsupportedConstraints.report(contract, type);
 		List<String> incomplete = new ArrayList<>();
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
@@ -124,9 +118,9 @@ final class ArgumentValidator {
 			}
 		});
 		if (!incomplete.isEmpty()) {
-			StartupWarning.IGNORED_CONSTRAINT.reportFor(contract.name(), logger,
+			StartupWarning.IGNORED_CONSTRAINT.failFor(contract.name(),
 					"Some constraints of the methods {} in {} are not applied to RPC calls. {} {}", incomplete,
-					type.getName(), problem,
+					type.getName(), String.valueOf(problem).replaceAll("\\s+", " "),
 					misplaced ? ADVICE : "Correct the constraint, or register a ValueExtractor for its container");
 		}
 	}

@@ -28,10 +28,8 @@ import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.internal.contract.NonBlockingMethods;
 import io.rpcnet.internal.contract.RouteParts;
-import io.rpcnet.internal.export.ControllerFeatures;
 import io.rpcnet.internal.export.Health;
 import io.rpcnet.internal.export.ServiceBean;
-import io.rpcnet.internal.export.UnexportedDeclarations;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.security.AccessRules;
 import io.rpcnet.internal.security.ExportedContract;
@@ -56,6 +54,8 @@ public final class RouteTable {
 	private final Map<String, List<ServiceMethod>> routes = new HashMap<>();
 
 	private final List<Contract> contracts = new ArrayList<>();
+
+	private final List<Service> services = new ArrayList<>();
 
 	/** The contracts that access rules apply to. */
 	private final List<Ruled> ruled = new ArrayList<>();
@@ -92,13 +92,11 @@ public final class RouteTable {
 				Interaction.REQUEST_RESPONSE);
 		for (ServiceBean service : services) {
 			List<Contract> exported = service.contracts();
-			service.warnIfUnannotated(exported);
-			new UnexportedDeclarations(service.type().get(), exported).check();
+			this.services.add(new Service(service.name(), service.type().get(), exported));
 			Set<ContractMethod> nonBlocking = NonBlockingMethods.find(service.type().get(), service.factory(),
 					exported);
 			for (Contract contract : exported) {
 				requireNotReserved(contract);
-				ControllerFeatures.check(contract, service.type().get());
 				add(contract, service.bean(), nonBlocking);
 				this.ruled.add(new Ruled(contract,
 						() -> new ExportedContract(contract, service.type().get(), service.factory(), exported)));
@@ -327,6 +325,11 @@ public final class RouteTable {
 		return this.contracts.stream().filter((contract) -> !contract.isBuiltIn()).toList();
 	}
 
+	/** Return the services of the application. */
+	public List<Service> services() {
+		return List.copyOf(this.services);
+	}
+
 	/**
 	 * Return all contracts, built-in ones included, sorted by name, then by version.
 	 */
@@ -346,6 +349,17 @@ public final class RouteTable {
 	/** Return the bean that implements an exported contract. */
 	public Object service(Contract contract) {
 		return methods(contract).findFirst().orElseThrow().service();
+	}
+
+	/**
+	 * A service of the application.
+	 *
+	 * @param name the name of its bean
+	 * @param type its class behind all proxies
+	 * @param contracts the contracts that it exports, at least one
+	 */
+	public record Service(String name, Class<?> type, List<Contract> contracts) {
+
 	}
 
 	/**

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
-import org.slf4j.LoggerFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -39,7 +38,6 @@ import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.lifecycle.Lazy;
-import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.HiddenQueue;
@@ -106,7 +104,6 @@ public final class ServiceMethod {
 				new JsonViews(method, AopUtils.getTargetClass(service)));
 		this.codecs = this.codecFactory.apply(method);
 		this.codecs.check(method);
-		warnIfLeaking(method);
 		// Only methods that use the pool get a place in its queue
 		this.executor = new Lazy<>(() -> HandlerExecutor.of(handlers, method.service()));
 		if (this.mayBlock) {
@@ -116,16 +113,6 @@ public final class ServiceMethod {
 		this.monitor = monitor.monitor(Side.SERVER, method);
 		this.contract = method.service();
 		this.name = method.name();
-	}
-
-	// RpcNet never sees a result that withContext or a similar function discards
-	private static void warnIfLeaking(ContractMethod method) {
-		if (method.result().style() == ResultStyle.SUSPENDING && method.result().isReferenceCounted()) {
-			StartupWarning.BUFFER_LEAK.reportFor(method.service(), LoggerFactory.getLogger(ServiceMethod.class),
-					"The suspend function '{}' returns a ByteBuf, which Kotlin does not release if the call is cancelled or times out. "
-							+ "A pooled buffer then leaks. Return a ByteArray or a ByteBuffer",
-					method.route());
-		}
 	}
 
 	private static MethodHandle handle(Method method, Object service) {

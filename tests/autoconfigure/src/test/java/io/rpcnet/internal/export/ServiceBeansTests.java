@@ -30,8 +30,8 @@ import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.service.HiddenServicesAutoConfiguration;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.mock;
@@ -47,7 +47,7 @@ class ServiceBeansTests {
 
 	private final ApplicationContextRunner contextRunner = new ApplicationContextRunner()
 		.withConfiguration(
-				AutoConfigurations.of(RpcServiceAutoConfiguration.class, HiddenServicesAutoConfiguration.class))
+				AutoConfigurations.of(RpcServiceAutoConfiguration.class, StartupCheckAutoConfiguration.class))
 		.withPropertyValues("rpcnet.server.ssl.enabled=false");
 
 	@Test

@@ -13,7 +13,6 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.internal.check.ApplicationView;
 import io.rpcnet.service.RpcServiceAutoConfiguration;
-import io.rpcnet.settings.StartupCheckAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,15 +30,14 @@ class RetryableContractsTests {
 	@Test
 	void warningNamesTheMethodsThatAreRetriedOnBothSides(CapturedOutput output) {
 		this.contextRunner.withUserConfiguration(Retrying.class)
-			.withConfiguration(AutoConfigurations.of(StartupCheckAutoConfiguration.class))
 			.run((context) -> assertThat(output).containsOnlyOnce("@Retryable in the contract of [Stock.reserve]")
 				.containsOnlyOnce("@Retryable in the contract of [Orders.place]"));
 	}
 
 	@Test
 	void whenServiceDoesNotApplyRetryableThenNoFinding() {
-		this.contextRunner.run((context) -> assertThat(new RetryableContracts().check(new ApplicationView(context)))
-			.isEmpty());
+		this.contextRunner
+			.run((context) -> assertThat(new RetryableContracts().check(new ApplicationView(context))).isEmpty());
 	}
 
 	@RpcContract

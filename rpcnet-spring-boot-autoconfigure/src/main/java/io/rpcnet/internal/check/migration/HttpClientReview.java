@@ -1,0 +1,242 @@
+package io.rpcnet.internal.check.migration;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Parameter;
+import java.net.URI;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.util.PatternMatchUtils;
+
+import io.rpcnet.client.RpcClientProperties;
+import io.rpcnet.client.RpcClientProperties.Discovery;
+import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.check.ApplicationView;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.StartupCheck;
+import io.rpcnet.internal.check.StartupCheckRunner;
+import io.rpcnet.internal.client.settings.ContractSettings;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.injection.FeignClients;
+import io.rpcnet.internal.injection.SwitchedClients;
+import io.rpcnet.internal.lifecycle.Lazy;
+import io.rpcnet.internal.log.StartupWarning;
+import io.rpcnet.internal.settings.OwnBeans;
+import io.rpcnet.internal.wiring.ClientRuntime;
+
+/**
+ * Reports what the switched HTTP clients of an application lose. Clients that are created
+ * during the startup are reported together, and later ones when they are created.
+ */
+final class HttpClientReview implements StartupCheck {
+
+	private static final String REGISTRY = "org.springframework.web.service.registry.HttpServiceProxyRegistry";
+
+	/** The types of the parameters that configure a request instead of being sent. */
+	private static final String[] CONTROL_PARAMETERS = { "feign.*", "org.springframework.web.util.*",
+			"org.springframework.http.HttpMethod" };
+
+	/** The types that a controller can parse only if their format omits nothing. */
+	private static final Set<Class<?>> PARSED_EXACTLY = Set.of(LocalDate.class, YearMonth.class);
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ClientOptions options;
+
+	private final SwitchedClients switched;
+
+	HttpClientReview(ApplicationView application) {
+		this.beans = application.beans();
+		this.options = new ClientOptions(application.environment());
+		this.switched = this.beans.getBean(SwitchedClients.BEAN, SwitchedClients.class);
+	}
+
+	@Override
+	public List<Finding> check(ApplicationView application) {
+		StartupCheckRunner runner = this.beans.getBean(StartupCheckRunner.class);
+		this.switched.onAdded((client) -> runner.report(find(List.of(client))));
+		return find(this.switched.all());
+	}
+
+	private List<Finding> find(List<SwitchedClients.Client> clients) {
+		List<Finding> findings = new ArrayList<>();
+		DifferenceReport report = new DifferenceReport(StartupWarning.HTTP_CLIENT_OPTION,
+				Replacement.CLIENT_INTERCEPTOR);
+		Supplier<List<BeanOrigin>> application = new Lazy<>(() -> BeanOrigin.includingAncestors(this.beans));
+		for (SwitchedClients.Client each : clients) {
+			SwitchedClient client = SwitchedClient.of(each, this.beans);
+			checkNodes(client, findings);
+			report.inspect(client.scope(), "client", () -> review(client, application.get()));
+		}
+		findings.addAll(report.findings());
+		return findings;
+	}
+
+	private void checkNodes(SwitchedClient client, List<Finding> findings) {
+		SwitchedClients.Client first = this.switched.all()
+			.stream()
+			.filter((other) -> other.contract() == client.contract())
+			.findFirst()
+			.orElseThrow();
+		String target = SwitchedClient.of(first, this.beans).target();
+		if (!target.equals(client.target())) {
+			findings.add(Finding.error(StartupWarning.MERGED_CLIENTS, client.scope(),
+					"The HTTP clients of '%s' and '%s' call the same nodes over RPC. If they are for different services, give each its own contract"
+						.formatted(target, client.target())));
+		}
+		if (discovery(client) == Discovery.GOSSIP && !OwnBeans.contain(ClusterMembership.class, this.beans)) {
+			findings.add(Finding.warning(StartupWarning.MISSING_DISCOVERY, client.scope(),
+					"Calls to '%s' will find no node. Set 'rpcnet.client.discovery=spring-cloud' to use the registry, 'rpcnet.cluster.seeds', or the 'addresses' of the contract"
+						.formatted(client.scope())));
+		}
+	}
+
+	/** Return how a client finds its nodes, or null if their addresses are fixed. */
+	private @Nullable Discovery discovery(SwitchedClient client) {
+		RpcClientProperties properties = this.beans.getBean(RpcClientProperties.class);
+		return (settings(client).addresses().isEmpty() && properties.directors().isEmpty()) ? properties.discovery()
+				: null;
+	}
+
+	private ContractSettings settings(SwitchedClient client) {
+		return this.beans.getBean(ClientRuntime.class).settings().contract(client.scope());
+	}
+
+	private Stream<Difference> review(SwitchedClient client, List<BeanOrigin> application) {
+		List<Difference> found = new ArrayList<>(configuration(client, application).toList());
+		if (settings(client).timeout() != null || this.options.isSet("rpcnet.client.timeout")) {
+			found.removeIf((each) -> each.replacement() == Replacement.TIMEOUT);
+		}
+		else if (found.stream().noneMatch((each) -> each.replacement() == Replacement.TIMEOUT)) {
+			found.add(Difference.lost(Difference.APPLICATION, "timeout",
+					"the HTTP client's read timeout (in Feign, 60 seconds by default)", Replacement.TIMEOUT));
+		}
+		if (discovery(client) == Discovery.SPRING_CLOUD && hasUrl(client)) {
+			found.add(
+					Difference.lost(client.scope(), "url", "the 'url' that bypasses the registry", Replacement.TARGET));
+		}
+		return Stream
+			.of(found.stream(), methods(client), fallbacks(client), rawResults(client),
+					ClientParameterFeatures.of(client), ExceptionFeatures.of(client),
+					callers(client, application).flatMap(ExceptionFeatures::of),
+					new JacksonFeatures(application, this.options.environment()).find())
+			.flatMap(Function.identity());
+	}
+
+	private boolean hasUrl(SwitchedClient client) {
+		return client.feign().isPresent() && (!new FeignClients(this.beans).text(client.feign(), "url").isEmpty()
+				|| this.options.isSet(FeignFeatures.PREFIX + "config." + client.id() + ".url"));
+	}
+
+	private static Stream<Difference> fallbacks(SwitchedClient client) {
+		MergedAnnotation<?> feign = client.feign();
+		return Stream.of("fallback", "fallbackFactory")
+			.filter((attribute) -> !client.hasFallback() && feign.isPresent() && feign.hasNonDefaultValue(attribute))
+			.map((attribute) -> Difference.lost(client.scope(), "fallback",
+					"the Feign fallback " + feign.getClass(attribute).getName(), Replacement.FALLBACK));
+	}
+
+	private Stream<BeanOrigin> callers(SwitchedClient client, List<BeanOrigin> application) {
+		List<String> names = List.of(this.beans.getDependentBeans(client.bean()));
+		return application.stream().filter((bean) -> names.contains(bean.name()));
+	}
+
+	// Both registrars name the bean after the interface
+	private Stream<Difference> configuration(SwitchedClient client, List<BeanOrigin> application) {
+		LoadBalancerFeatures balancer = new LoadBalancerFeatures(application, this.options);
+		ConfigurableListableBeanFactory context = this.switched.feignContext(client.id());
+		if (context != null && client.bean().equals(client.type().getName())) {
+			return Stream.concat(new FeignFeatures(application, BeanOrigin.in(context), this.options).of(client),
+					balancer.of(client));
+		}
+		if (client.bean().endsWith("#" + client.type().getName())) {
+			return Stream
+				.of(new HttpServiceFeatures(application, this.options).of(client), balancer.of(client),
+						registryUsers(application))
+				.flatMap(Function.identity());
+		}
+		return Stream.of(Difference.unchecked(client.scope(), client.bean(),
+				"the client '%s', which the application builds itself".formatted(client.bean()),
+				Replacement.CLIENT_INTERCEPTOR));
+	}
+
+	private Stream<Difference> registryUsers(List<BeanOrigin> application) {
+		return application.stream()
+			.filter((bean) -> bean.is(REGISTRY))
+			.flatMap((registry) -> Stream.of(this.beans.getDependentBeans(registry.name())))
+			// The registry is also the factory of the client beans
+			.filter((name) -> !name.contains("#"))
+			.map((name) -> new Difference(Difference.APPLICATION, name,
+					"The bean '%s' injects HttpServiceProxyRegistry, whose clients stay on HTTP".formatted(name),
+					Replacement.CLIENT_BEAN));
+	}
+
+	private static Stream<Difference> methods(SwitchedClient client) {
+		return Stream.concat(
+				MappingFeatures.of(client.scope(), client.type(), client.methods(),
+						(attribute) -> Replacement.find(attribute).orElse(Replacement.CLIENT_INTERCEPTOR)),
+				client.methods()
+					.flatMap((method) -> Stream.of(controlParameters(client.scope(), method),
+							targets(client.scope(), method), formats(client.scope(), method),
+							MappingFeatures.queries(client.scope(), client.type(), method)))
+					.flatMap(Function.identity()));
+	}
+
+	// Over HTTP, a client can read any body as bytes. An RPC response does not show
+	// whether it is raw
+	private static Stream<Difference> rawResults(SwitchedClient client) {
+		String names = Contract.of(client.contract())
+			.methods()
+			.stream()
+			.filter((method) -> method.resultType() != null && PayloadCodecs.isRaw(method.resultType()))
+			.map((method) -> "'" + method.name() + "'")
+			.sorted()
+			.collect(Collectors.joining(", "));
+		return names.isEmpty() ? Stream.empty() : Stream.of(Difference.unchecked(client.scope(), "bytes",
+				"whether the service also returns raw bytes from " + names, Replacement.RAW_BYTES));
+	}
+
+	// Over HTTP, a format can drop a part of the value, such as the time of a Date
+	private static Stream<Difference> formats(String scope, Method method) {
+		return Stream.of(method.getParameters())
+			.filter((parameter) -> !PARSED_EXACTLY.contains(parameter.getType()) && hasFormat(parameter))
+			.map((parameter) -> Difference.lost(scope, "%s.%s.format".formatted(method.getName(), parameter.getName()),
+					"the format of the parameter '%s' of '%s'".formatted(parameter.getName(), method.getName()),
+					Replacement.FORMAT));
+	}
+
+	private static boolean hasFormat(Parameter parameter) {
+		return MergedAnnotations.from(parameter)
+			.stream()
+			.anyMatch((annotation) -> annotation.getType().getPackage() == DateTimeFormat.class.getPackage());
+	}
+
+	private static Stream<Difference> targets(String scope, Method method) {
+		return Stream.of(method.getParameters())
+			.filter((parameter) -> parameter.getType() == URI.class && parameter.getAnnotations().length == 0)
+			.map((parameter) -> Difference.ofParameter(scope, parameter, "target",
+					"is sent as an argument instead of selecting the server", Replacement.TARGET));
+	}
+
+	private static Stream<Difference> controlParameters(String scope, Method method) {
+		return Stream.of(method.getParameterTypes())
+			.filter((type) -> PatternMatchUtils.simpleMatch(CONTROL_PARAMETERS, type.getName()))
+			.map(Class::getSimpleName)
+			.map((type) -> Difference.lost(scope, method.getName() + "." + type,
+					"the %s parameter of '%s'".formatted(type, method.getName()), Replacement.CALL_OPTIONS));
+	}
+
+}
