@@ -70,8 +70,7 @@ class ClassNameTests {
 			"com.alibaba.dubbo.rpc.Filter", "org.apache.dubbo.*", "org.apache.dubbo.rpc.Filter",
 			"org.apache.dubbo.rpc.cluster.filter.ClusterFilter", "org.apache.dubbo.config.ServiceConfig",
 			"io.grpc.BindableService", "io.grpc.ServerInterceptor", "ServerInterceptor",
-			"AuthenticationProcessInterceptor",
-			"org.springframework.grpc.server.ServerBuilderCustomizer",
+			"AuthenticationProcessInterceptor", "org.springframework.grpc.server.ServerBuilderCustomizer",
 			// Projects that the build does not use
 			"com.alibaba.csp.sentinel.slots.*Exception", "groovy.lang.*", "io.reactivex.*", "io.smallrye.mutiny.*",
 			"org.springdoc.*", "org.springframework.amqp.rabbit.annotation.RabbitHandler",

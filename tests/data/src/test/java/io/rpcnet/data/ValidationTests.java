@@ -18,14 +18,11 @@ import jakarta.validation.constraints.Positive;
 import jakarta.validation.constraintvalidation.SupportedValidationTarget;
 import jakarta.validation.constraintvalidation.ValidationTarget;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.validation.annotation.Validated;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -44,7 +41,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * Tests for the validation of arguments, with and without {@code @Validated}.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class ValidationTests {
 
 	private static final AtomicInteger checks = new AtomicInteger();
@@ -56,8 +52,8 @@ class ValidationTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Plain.class, BySpring.class, Misplaced.class })
-	void constraintsOfTheContractApplyOnce(Class<?> service, CapturedOutput output) {
-		Till till = start(service);
+	void constraintsOfTheContractApplyOnce(Class<?> service) {
+		Till till = start(service, "--rpcnet.warnings.ignore=ignored-constraint");
 		checks.set(0);
 		Validation.buildDefaultValidatorFactory().getValidator().validate(new Payment(1, null));
 		int once = checks.getAndSet(0);
@@ -68,7 +64,12 @@ class ValidationTests {
 		assertInvalid(() -> till.sum(1, Flux.just(new Payment(-1, null))).block(), "payments.cents");
 		assertInvalid(() -> till.change(new Payment(1, null)), "payment.id");
 		assertThat(till.shelf(0)).isZero();
-		assertThat(output.getAll().contains("HV000151")).isEqualTo(service == Misplaced.class);
+	}
+
+	@Test
+	void constraintThatOnlyTheServiceDeclaresPreventsStartup() {
+		assertThatThrownBy(() -> start(Misplaced.class)).rootCause()
+			.hasMessageContainingAll("HV000151", "[shelf]", "[ignored-constraint:");
 	}
 
 	@Test

@@ -52,7 +52,7 @@ class BesideDubboTests {
 	static void start() {
 		// For Dubbo, port 0 means the default port
 		context = nodes.start(Shop.class, "--dubbo.protocol.port=" + TestSocketUtils.findAvailableTcpPort(),
-				"--rpcnet.security.default-rule=permit");
+				"--rpcnet.security.default-rule=permit", "--rpcnet.warnings.ignore=hidden-service:*.ProbeService");
 		shop = context.getBean(Shop.class);
 	}
 
