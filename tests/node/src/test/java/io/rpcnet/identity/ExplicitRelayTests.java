@@ -47,6 +47,7 @@ import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.identity.OrderService.Bank;
 import io.rpcnet.identity.OrderService.ExplicitBank;
 import io.rpcnet.identity.Tokens.Kind;
+import io.rpcnet.settings.StartupCheckAutoConfiguration;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -244,8 +245,8 @@ class ExplicitRelayTests {
 	@Test
 	void whenNothingAppliesAutomaticPropagationThenStartupNamesTheJar(CapturedOutput output) {
 		new ApplicationContextRunner()
-			.withConfiguration(
-					AutoConfigurations.of(TransportAutoConfiguration.class, RpcClientAutoConfiguration.class))
+			.withConfiguration(AutoConfigurations.of(TransportAutoConfiguration.class, RpcClientAutoConfiguration.class,
+					StartupCheckAutoConfiguration.class))
 			.withPropertyValues("spring.reactor.context-propagation=auto")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("'spring.reactor.context-propagation=auto' has no effect",
