@@ -80,6 +80,10 @@ public final class CompetingBeans implements BeanFactoryPostProcessor, SmartInit
 		for (String name : this.injectedByType) {
 			Class<?> contract = ClassUtils.resolveClassName(name, this.beans.getBeanClassLoader());
 			List<String> others = of(contract, this.beans);
+			if (this.protocols.of(contract) == Protocol.RPC) {
+				// A Feign client that nothing has injected yet must also be reviewed
+				others.stream().filter(this.beans::containsSingleton).forEach(this.beans::getBean);
+			}
 			if (this.protocols.of(contract) != Protocol.HTTP) {
 				warnIfHidden(contract, others);
 			}

@@ -212,6 +212,24 @@ class FeignFeaturesTests {
 		}
 	}
 
+	@Test
+	void mergedClientsPreventStartupBeforeTheyAreInjected() {
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Merged.class))
+			.havingRootCause()
+			.withMessageContaining("[merged-clients:Prices]");
+	}
+
+	@EnableAutoConfiguration
+	@EnableFeignClients(clients = { Prices.class, ArchivedPrices.class, Stock.class })
+	static class Merged {
+
+	}
+
+	@FeignClient("archive")
+	public interface ArchivedPrices extends Prices {
+
+	}
+
 	@FeignClient("prices")
 	public interface Prices {
 
