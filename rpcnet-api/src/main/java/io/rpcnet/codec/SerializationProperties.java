@@ -17,7 +17,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * 'spring.data.web.pageable.max-page-size'. Otherwise, only calls over HTTP are limited,
  * to 2000.
  * @param timeZone Time zone of '@JsonFormat' patterns that name none, on 'Date',
- * 'Calendar' and 'Instant' properties. Set it on both sides at once. Defaults to UTC.
+ * 'Calendar' and 'Instant' properties. Set it on both sides at once. Defaults to
+ * 'spring.jackson.time-zone' for patterns without a time of day, and otherwise to UTC.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.serialization")

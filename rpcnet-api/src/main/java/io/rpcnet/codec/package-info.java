@@ -73,8 +73,8 @@
  * <ul>
  * <li>With the no-argument constructor, and then through setters or directly in fields
  * that have a getter.</li>
- * <li>With the public constructor that takes all fields, if the fields are final, if it
- * is the only one with parameters, or if the class has none without parameters.</li>
+ * <li>With the public constructor that takes all fields, if the fields are final, or if
+ * the class has no constructor without parameters.</li>
  * <li>With the constructor, factory method or builder that Jackson annotations
  * select.</li>
  * </ul>

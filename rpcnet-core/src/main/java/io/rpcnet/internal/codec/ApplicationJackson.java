@@ -47,6 +47,8 @@ public final class ApplicationJackson {
 
 	private final List<RpcMapperCustomizer> customizers = new ArrayList<>();
 
+	private final @Nullable TimeZone httpZone;
+
 	private final PageSizes pageSizes;
 
 	private final int maxFileBytes;
@@ -58,11 +60,12 @@ public final class ApplicationJackson {
 	private final PayloadChecks checks = new PayloadChecks(this);
 
 	// The suppliers keep the classes of Jackson from loading during startup
-	ApplicationJackson(SerializationProperties properties, PageSizes pageSizes, int maxFileBytes,
-			StartupWarnings warnings, Supplier<ObjectProvider<JsonMapper>> httpMappers,
+	ApplicationJackson(SerializationProperties properties, @Nullable TimeZone httpZone, PageSizes pageSizes,
+			int maxFileBytes, StartupWarnings warnings, Supplier<ObjectProvider<JsonMapper>> httpMappers,
 			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<CallMonitor> monitors,
 			ObjectProvider<RpcMapperCustomizer> customizers) {
 		this.properties = properties;
+		this.httpZone = httpZone;
 		this.pageSizes = pageSizes;
 		this.maxFileBytes = maxFileBytes;
 		this.warnings = warnings;
@@ -75,11 +78,6 @@ public final class ApplicationJackson {
 			boolean inclusion = http != null && http.isEnabled(MapperFeature.DEFAULT_VIEW_INCLUSION);
 			this.customizers
 				.add((builder) -> builder.addModules(added).configure(MapperFeature.DEFAULT_VIEW_INCLUSION, inclusion));
-		}
-		ZoneId zone = this.properties.timeZone();
-		if (zone != null) {
-			this.customizers.add((builder) -> builder.annotationIntrospector(
-					AnnotationIntrospector.pair(builder.annotationIntrospector(), new PatternZone(zone))));
 		}
 		this.customizers.addAll(customizers.orderedStream().toList());
 	}
@@ -132,11 +130,16 @@ public final class ApplicationJackson {
 
 	/** Return the mapper for the application's contracts, given that of built-in ones. */
 	public ObjectMapper customize(ObjectMapper standard) {
-		if (!isCustomized()) {
+		if (!isCustomized() && this.properties.timeZone() == null && this.httpZone == null) {
 			return standard;
 		}
+		MapperBuilder<?, ?> builder = standard.rebuild();
+		addTimeZone(builder);
+		if (!isCustomized()) {
+			return builder.build();
+		}
 		// An unknown module keeps simple records from bypassing Jackson
-		MapperBuilder<?, ?> builder = standard.rebuild().addModule(new SimpleModule("RpcNet customizers"));
+		builder.addModule(new SimpleModule("RpcNet customizers"));
 		this.customizers.forEach((customizer) -> customizer.customize(builder));
 		builder.annotationIntrospector(AnnotationIntrospector.pair(builder.annotationIntrospector(),
 				new ModelVisibility(standard.serializationConfig())));
@@ -149,11 +152,13 @@ public final class ApplicationJackson {
 		return mapper;
 	}
 
-	/** Return the time zone of the application's controllers, or else that of the JVM. */
-	TimeZone timeZone() {
-		ObjectMapper http = httpMapper();
-		return (http != null && http.serializationConfig().hasExplicitTimeZone())
-				? http.serializationConfig().getTimeZone() : TimeZone.getDefault();
+	private void addTimeZone(MapperBuilder<?, ?> builder) {
+		ZoneId own = this.properties.timeZone();
+		TimeZone zone = (own != null) ? TimeZone.getTimeZone(own.normalized()) : this.httpZone;
+		if (zone != null) {
+			builder.annotationIntrospector(
+					AnnotationIntrospector.pair(builder.annotationIntrospector(), new PatternZone(zone, own == null)));
+		}
 	}
 
 	/** Return the mapper of the application's controllers, or null. */

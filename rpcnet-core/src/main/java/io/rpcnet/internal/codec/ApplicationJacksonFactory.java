@@ -1,12 +1,14 @@
 package io.rpcnet.internal.codec;
 
 import java.util.Objects;
+import java.util.TimeZone;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.data.web.config.PageableHandlerMethodArgumentResolverCustomizer;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -37,9 +39,11 @@ public final class ApplicationJacksonFactory {
 				beans.getBeanProvider(SerializationProperties.class).getIfAvailable(),
 				new SerializationProperties(null, null, null));
 		PageSizes pageSizes = pageSizesOfControllers(environment, beans).limitedTo(properties.maxPageSize());
-		return new ApplicationJackson(properties, pageSizes, largestPayload(environment, beans), warnings,
-				() -> beans.getBeanProvider(JsonMapper.class), () -> beans.getBeanProvider(JacksonModule.class),
-				beans.getBeanProvider(CallMonitor.class), beans.getBeanProvider(RpcMapperCustomizer.class));
+		String zone = (environment != null) ? environment.getProperty("spring.jackson.time-zone") : null;
+		return new ApplicationJackson(properties, StringUtils.hasText(zone) ? TimeZone.getTimeZone(zone.strip()) : null,
+				pageSizes, largestPayload(environment, beans), warnings, () -> beans.getBeanProvider(JsonMapper.class),
+				() -> beans.getBeanProvider(JacksonModule.class), beans.getBeanProvider(CallMonitor.class),
+				beans.getBeanProvider(RpcMapperCustomizer.class));
 	}
 
 	static ApplicationJackson withoutBeans() {

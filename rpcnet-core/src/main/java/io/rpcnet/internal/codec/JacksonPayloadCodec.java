@@ -38,8 +38,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 		ObjectMapper mapper = application.customize(standard);
 		JacksonFormat format = new JacksonFormat(mimeType, mapper, check, PayloadNames.NONE, application,
 				new Lazy<>(() -> application.withModuleBeans(mapper)), false);
-		return new JacksonPayloadCodec(format, new TypeInspector(mapper),
-				new LostContent(mapper, application::timeZone), modules, standard);
+		return new JacksonPayloadCodec(format, new TypeInspector(mapper), new LostContent(mapper), modules, standard);
 	}
 
 	/**

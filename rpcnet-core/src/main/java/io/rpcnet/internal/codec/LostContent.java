@@ -13,9 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.TimeZone;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 
 import com.fasterxml.jackson.annotation.JsonFilter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -48,7 +46,6 @@ import io.rpcnet.internal.codec.jackson.Projections;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.codec.jackson.support.LostProperties;
-import io.rpcnet.internal.codec.jackson.time.PatternZone;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
@@ -68,16 +65,13 @@ final class LostContent {
 
 	private final ObjectMapper mapper;
 
-	private final Supplier<TimeZone> zone;
-
 	private final Queue<Use> waiting = new ConcurrentLinkedQueue<>();
 
 	private final Set<List<?>> checked = new HashSet<>();
 
 	private final Set<Class<?>> compared = new HashSet<>();
 
-	LostContent(ObjectMapper mapper, Supplier<TimeZone> zone) {
-		this.zone = zone;
+	LostContent(ObjectMapper mapper) {
 		this.mapper = mapper;
 	}
 
@@ -137,9 +131,6 @@ final class LostContent {
 			ValueSerializer<?> writer = JacksonInternals.serializationContext(this.mapper)
 				.findContentValueSerializer(type, null);
 			boolean bean = writer instanceof BeanSerializerBase;
-			if (first && bean) {
-				checkDays(type, writer);
-			}
 			if (names.isSent() && bean && lacksFilter(type, writer)) {
 				warnOfFailure(names, type,
 						"RpcNet's mapper has no filter for its @JsonFilter. Set a filter provider with an RpcMapperCustomizer");
@@ -163,23 +154,6 @@ final class LostContent {
 				"Values that are declared as {}, as in '{}', can arrive as another class, such as a small Long as an Integer. "
 						+ "If the receiver casts or compares them, declare the exact type",
 				type.getSimpleName(), names.route());
-	}
-
-	private void checkDays(JavaType type, ValueSerializer<?> writer) {
-		SerializationConfig config = this.mapper.serializationConfig();
-		List<String> days = properties(writer).values()
-			.stream()
-			.filter((property) -> PatternZone.isUtcDay(property.getType(),
-					property.findPropertyFormat(config, property.getType().getRawClass())))
-			.map(PropertyWriter::getName)
-			.toList();
-		TimeZone local = (days.isEmpty() || config.hasExplicitTimeZone()) ? null : this.zone.get();
-		if (local != null && (local.getRawOffset() != 0 || local.observesDaylightTime())) {
-			StartupWarning.DATE_TIME_ZONE.reportFor(type.getRawClass().getName(), logger,
-					"Values of {} can arrive with another day in '{}', because the @JsonFormat pattern is applied in UTC. "
-							+ "Set 'rpcnet.serialization.time-zone={}' on both sides, or use LocalDate",
-					type.getRawClass().getName(), String.join("', '", days), local.getID());
-		}
 	}
 
 	private static void warnOfFailure(PayloadNames names, JavaType type, @Nullable String reason) {
@@ -290,7 +264,6 @@ final class LostContent {
 				InaccessibleFields.check(description, unset, written.values(), reader);
 			}
 			read.values().forEach((property) -> new LostConstants(this.mapper).check(raw, property));
-			ImplicitConstructors.check(description, reader, () -> sample(raw, reader));
 		}
 	}
 

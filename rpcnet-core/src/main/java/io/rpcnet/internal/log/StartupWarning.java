@@ -76,15 +76,6 @@ public enum StartupWarning {
 	CONTROLLER_FEATURE,
 
 	/**
-	 * A {@code @JsonFormat} pattern is applied in UTC, so a date can arrive as a
-	 * different day.
-	 * <p>
-	 * Fix: Use {@code LocalDate}, or set {@code rpcnet.serialization.time-zone} on both
-	 * sides.
-	 */
-	DATE_TIME_ZONE,
-
-	/**
 	 * A director is not ready until it has a worker, but workers cannot attach through a
 	 * load balancer that waits for the director's readiness.
 	 * <p>

@@ -16,8 +16,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ResolvableType;
 
-import io.rpcnet.internal.codec.InitializedBeans.Constructors;
-import io.rpcnet.internal.codec.InitializedBeans.Selected;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,25 +38,13 @@ class ChangedValuesTests {
 		assertThat(output).containsOnlyOnce(warning);
 	}
 
-	@Test
-	void beanThatLosesItsInitialValuesIsReportedAtStartup(CapturedOutput output) throws Exception {
-		check(Constructors.class);
-		assertThat(output).containsOnlyOnce("The fields [on] of");
-	}
-
 	@ParameterizedTest
-	@ValueSource(
-			classes = { Plain.class, WithCreator.class, WithDefault.class, WithCodedDefault.class, Selected.class })
+	@ValueSource(classes = { Plain.class, WithCreator.class, WithDefault.class, WithCodedDefault.class })
 	void typeThatKeepsItsValuesIsNotReported(Class<?> type, CapturedOutput output) {
 		check(type);
 		assertThat(output).doesNotContain(type.getName());
 	}
 
-	@ParameterizedTest
-	@EnumSource
-	void recommendedAnnotationKeepsInitialValues(Format format) {
-		assertThat(((Constructors) format.decode(Constructors.class, "{}")).on).isFalse();
-		assertThat(((Selected) format.decode(Selected.class, "{}")).on).isTrue();
 	}
 
 	private static Type generic(Class<?> type, Class<?>... arguments) {

@@ -2,8 +2,6 @@ package io.rpcnet.internal.codec;
 
 import java.util.Locale;
 
-import com.fasterxml.jackson.annotation.JsonCreator;
-
 /**
  * Beans whose constructors compute their fields, and must be public for Jackson.
  */
@@ -20,44 +18,16 @@ public final class ComputingBeans {
 
 		public long cents;
 
+		public boolean active = true;
+
 		public Account() {
 		}
 
-		public Account(String name, String password, long cents) {
+		public Account(String name, String password, long cents, boolean active) {
 			this.name = name.toUpperCase(Locale.ROOT);
 			this.password = "#" + password;
 			this.cents = 100 * cents;
-		}
-
-	}
-
-	public static class Repaired {
-
-		public String password;
-
-		@JsonCreator
-		public Repaired() {
-		}
-
-		public Repaired(String password, long cents) {
-			this.password = "#" + password;
-		}
-
-	}
-
-	public static class Validating {
-
-		public String number;
-
-		public String street;
-
-		public Validating() {
-		}
-
-		public Validating(String number, String street) {
-			assert number.matches("[0-9]+");
-			this.number = number;
-			this.street = street;
+			this.active = active;
 		}
 
 	}

@@ -102,7 +102,7 @@ class JdkSupertypesTests {
 			ContractMethod method = generate(place, type);
 			warnings.run(() -> new MethodCodecs(method, this.formats).check(method));
 			// A node runs this check on another thread
-			LostContent content = new LostContent(JsonMapper.shared(), TimeZone::getDefault);
+			LostContent content = new LostContent(JsonMapper.shared());
 			content.add(
 					new TypeInspector(JsonMapper.shared())
 						.inspect(JsonMapper.shared().constructType(method.resultType())),

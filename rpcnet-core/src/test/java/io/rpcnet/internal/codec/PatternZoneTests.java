@@ -10,6 +10,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
+import org.springframework.mock.env.MockEnvironment;
 import tools.jackson.databind.node.ObjectNode;
 
 import io.rpcnet.codec.SerializationProperties;
@@ -18,7 +19,7 @@ import io.rpcnet.codec.ValueCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@code rpcnet.serialization.time-zone}.
+ * Tests for {@code rpcnet.serialization.time-zone} and {@code spring.jackson.time-zone}.
  */
 class PatternZoneTests {
 
@@ -36,6 +37,24 @@ class PatternZoneTests {
 		expected.putArray("days").add("1995-03-17");
 		assertThat(Format.CBOR.tree(codec.encode(dates))).isEqualTo(expected);
 		assertThat(codec.decode(codec.encode(dates))).isEqualTo(dates);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "Europe/Berlin", "America/Los_Angeles", "GMT+8" })
+	void zoneOfControllersAppliesOnlyToDays(String zone) {
+		ApplicationJackson application = ApplicationJacksonFactory.create(new StaticListableBeanFactory(
+				Map.of("environment", new MockEnvironment().withProperty("spring.jackson.time-zone", zone))));
+		ValueCodec codec = JacksonPayloadCodec.cbor(List.of(), application).value(Birth.class);
+		Birth birth = new Birth(Date.from(LocalDate.of(1990, 5, 17).atStartOfDay(ZoneId.of(zone)).toInstant()),
+				new Date(0));
+		assertThat(Format.CBOR.tree(codec.encode(birth)))
+			.hasToString("{\"day\":\"1990-05-17\",\"recorded\":\"1970-01-01 00:00\"}");
+		assertThat(codec.decode(codec.encode(birth))).isEqualTo(birth);
+		assertThat(CborPayloadCodec.of(application).knowsPlainTypes()).isTrue();
+	}
+
+	record Birth(@JsonFormat(pattern = "yyyy-MM-dd") Date day,
+			@JsonFormat(pattern = "yyyy-MM-dd HH:mm") Date recorded) {
 	}
 
 	record Dates(@JsonFormat(pattern = "yyyy-MM-dd") Date day, @JsonFormat(pattern = "yyyy-MM-dd") List<Date> days,

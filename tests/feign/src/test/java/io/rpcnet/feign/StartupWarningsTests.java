@@ -45,8 +45,7 @@ class StartupWarningsTests {
 	private static final String FAIL = "--rpcnet.warnings.fail=true";
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.standalone()
-		.properties("spring.jackson.time-zone=Europe/Berlin");
+	private final NodesExtension nodes = NodesExtension.standalone();
 
 	@Test
 	void eachTypeAndContractHasOneWarningThatFailsTheStart() {
@@ -55,14 +54,14 @@ class StartupWarningsTests {
 					"--spring.servlet.multipart.max-file-size=1MB"))
 			.satisfies((failure) -> assertThat(ids(failure.getMessage())).containsExactlyInAnyOrder("plaintext",
 					"unknown-property:rpcnet.node.lable", "lost-property:com.github.pagehelper.Page",
-					"lost-property:" + Page.class.getName(), "date-time-zone:" + Customer.class.getName(),
+					"lost-property:" + Page.class.getName(),
 					"multipart-limit:shop.Customers", "caller-chosen-parameter:shop.Customers"));
 	}
 
 	@Test
 	@Tag("slow")
 	void ignoredAndResolvedWarningsAreNeitherLoggedNorFatal(CapturedOutput output) {
-		this.nodes.start(Shop.class, FAIL, "--rpcnet.serialization.time-zone=Europe/Berlin",
+		this.nodes.start(Shop.class, FAIL,
 				"--rpcnet.warnings.ignore=plaintext, lost-property:com.*.Page, caller-chosen-parameter:shop.Customers");
 		assertThat(output).doesNotContain("[plaintext", "[lost-property", "[caller-chosen");
 	}

@@ -15,6 +15,7 @@ import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
+import tools.jackson.databind.cfg.ConstructorDetector;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.MapperBuilder;
@@ -97,6 +98,8 @@ public final class JacksonMappers {
 			.annotationIntrospector(new SealedTypeIntrospector())
 			.polymorphicTypeValidator(BasicPolymorphicTypeValidator.builder().build())
 			.accessorNaming(new FieldNames())
+			// Another constructor would compute the values of its fields a second time
+			.constructorDetector(ConstructorDetector.DEFAULT.withAllowImplicitWithDefaultConstructor(false))
 			// PayloadModule makes this harmless for getters that compute a collection
 			.enable(MapperFeature.USE_GETTERS_AS_SETTERS)
 			.addHandler(new UnknownFields())

@@ -3,6 +3,7 @@ package io.rpcnet.internal.codec.jackson;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import io.rpcnet.internal.codec.ComputingBeans.Account;
 import io.rpcnet.internal.codec.Format;
 import io.rpcnet.internal.codec.ImmutableSamples.Annotated;
 import io.rpcnet.internal.codec.ImmutableSamples.Point;
@@ -27,6 +28,14 @@ class FullestConstructorTests {
 	void emptyConstructorIsNotUsedWhereItCannotSetTheFields(Format format) {
 		Point received = (Point) format.roundTrip(Point.class, new Point(1, 2));
 		assertThat(received).extracting(Point::getX, Point::getY).containsExactly(1, 2);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void classWithADefaultConstructorIsReadThroughIt(Format format) {
+		Account sent = new Account("ada", "secret", 1, false);
+		assertThat(format.roundTrip(Account.class, sent)).usingRecursiveComparison().isEqualTo(sent);
+		assertThat(((Account) format.decode(Account.class, "{}")).active).isTrue();
 	}
 
 	@ParameterizedTest

@@ -1,7 +1,6 @@
 package io.rpcnet.internal.codec.jackson.time;
 
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.TimeZone;
@@ -26,13 +25,20 @@ public final class PatternZone extends NopAnnotationIntrospector {
 
 	private final TimeZone zone;
 
-	public PatternZone(ZoneId zone) {
-		this.zone = TimeZone.getTimeZone(zone.normalized());
+	private final boolean daysOnly;
+
+	/**
+	 * Create an introspector.
+	 * @param daysOnly whether patterns with a time of day stay in UTC, in which they
+	 * denote the same instant for every receiver
+	 */
+	public PatternZone(TimeZone zone, boolean daysOnly) {
+		this.zone = zone;
+		this.daysOnly = daysOnly;
 	}
 
-	/** Return whether a value is written as its day in UTC, so that its time is lost. */
-	public static boolean isUtcDay(JavaType type, JsonFormat.Value format) {
-		return lacksZone(type, format) && !format.getPattern().replaceAll("'[^']*'", "").matches(".*[HkKh].*");
+	private static boolean hasTimeOfDay(String pattern) {
+		return pattern.replaceAll("'[^']*'", "").matches(".*[HkKh].*");
 	}
 
 	private static boolean lacksZone(JavaType declared, JsonFormat.Value format) {
@@ -48,7 +54,7 @@ public final class PatternZone extends NopAnnotationIntrospector {
 	@Override
 	public JsonFormat.@Nullable Value findFormat(MapperConfig<?> config, Annotated member) {
 		JsonFormat format = member.getAnnotation(JsonFormat.class);
-		boolean affected = format != null
+		boolean affected = format != null && !(this.daysOnly && hasTimeOfDay(format.pattern()))
 				&& lacksZone((member instanceof AnnotatedMethod setter && setter.getParameterCount() == 1)
 						? setter.getParameterType(0) : member.getType(), JsonFormat.Value.from(format));
 		return affected ? JsonFormat.Value.empty().withTimeZone(this.zone) : null;
