@@ -10,8 +10,8 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
  * {@code rpcnet.serialization}.
  *
  * @param applyModulesAndViews Whether to apply the application's Jackson module beans,
- * '@JacksonComponent' and '@JacksonMixin' classes, and '@JsonView' on handlers. Defaults
- * to false, with a warning about each field that they hide over HTTP.
+ * '@JacksonComponent' and '@JacksonMixin' classes, and '@JsonView' on handlers. If they
+ * hide or mask a value over HTTP, the application fails to start until this is set.
  * @param maxPageSize Size above which the server rejects a Spring Data 'Pageable', as
  * well as an unpaged one. Defaults to a configured
  * 'spring.data.web.pageable.max-page-size'. Otherwise, only calls over HTTP are limited,

@@ -81,12 +81,13 @@
  * <p>
  * A collection or map that has only a getter is populated, even if the getter returns an
  * unmodifiable view. The value of a computed getter is sent, but the receiver ignores it.
- * An interface whose abstract methods are all getters arrives as a proxy, which causes a
- * startup warning unless a getter has {@code @Value}.
+ * An interface whose abstract methods are all getters arrives as a proxy. Setters run
+ * again for the receiver, and a {@code transient} field with a getter is sent.
  * <p>
- * Startup warns about each property that is written but not read, unless all fields of
- * its class arrive, and about data that would be lost, such as a field without a getter
- * or the fields of a class that extends a collection. It also warns about types that
+ * The application fails to start if a field would not arrive, although a constructor
+ * parameter, a setter or an accessor exposes it. That applies to the sender if the field
+ * has no getter, and to the receiver if it cannot set the field. Other fields that would
+ * not arrive cause a warning, except for locks, loggers and constants. So do types that
  * Jackson cannot read or write. Reading such a value fails the call with INTERNAL. A
  * warning is logged the first time that the additional fields of a subclass are lost.
  * <p>

@@ -3,6 +3,8 @@ package io.rpcnet.settings;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -12,6 +14,7 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.check.StartupCheckRunner;
 import io.rpcnet.internal.check.migration.MigrationChecks;
+import io.rpcnet.internal.check.payload.PayloadChecks;
 import io.rpcnet.internal.check.service.ChildContextServices;
 import io.rpcnet.internal.check.service.ServiceChecks;
 
@@ -23,13 +26,20 @@ import io.rpcnet.internal.check.service.ServiceChecks;
 @AutoConfiguration
 public final class StartupCheckAutoConfiguration implements ApplicationListener<ContextRefreshedEvent> {
 
+	// A bean, so that the formats find it as their listener
 	@Bean
-	StartupCheckRunner rpcStartupCheckRunner(ConfigurableApplicationContext application) {
+	PayloadChecks rpcPayloadChecks(ConfigurableListableBeanFactory beans, ObjectProvider<StartupCheckRunner> runner) {
+		return new PayloadChecks(beans, (findings) -> runner.getObject().report(findings));
+	}
+
+	@Bean
+	StartupCheckRunner rpcStartupCheckRunner(ConfigurableApplicationContext application, PayloadChecks payloads) {
 		List<StartupCheck> checks = new ArrayList<>();
 		checks.add(new ServiceChecks());
 		checks.add(new MigrationChecks());
 		// The auto-configuration of a feature declares the checks that need its beans
 		checks.add((view) -> view.findings(view.beans().getBeansOfType(StartupCheck.class, false, false).values()));
+		checks.add(payloads);
 		return new StartupCheckRunner(application, checks);
 	}
 

@@ -37,6 +37,7 @@ class WebPayloadTests {
 		return new SpringApplicationBuilder(Shop.class, service).web(WebApplicationType.NONE)
 			.run("--rpcnet.server.address=127.0.0.1", "--rpcnet.server.port=0", "--rpcnet.server.ssl.enabled=false",
 					"--rpcnet.client.ssl.enabled=false", "--rpcnet.cluster.enabled=false",
+					"--rpcnet.warnings.ignore=hidden-field,lost-property",
 					"--rpcnet.client.contracts.[shop.Stock].addresses=127.0.0.1:1");
 	}
 

@@ -26,7 +26,6 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.ModelVisibility;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.time.PatternZone;
-import io.rpcnet.internal.log.StartupWarnings;
 
 /**
  * What an application contributes to the CBOR and JSON formats.
@@ -53,22 +52,20 @@ public final class ApplicationJackson {
 
 	private final int maxFileBytes;
 
-	private final StartupWarnings warnings;
+	private final @Nullable PayloadListener listener;
 
 	private final Set<List<String>> obstacles = ConcurrentHashMap.newKeySet();
 
-	private final PayloadChecks checks = new PayloadChecks(this);
-
 	// The suppliers keep the classes of Jackson from loading during startup
 	ApplicationJackson(SerializationProperties properties, @Nullable TimeZone httpZone, PageSizes pageSizes,
-			int maxFileBytes, StartupWarnings warnings, Supplier<ObjectProvider<JsonMapper>> httpMappers,
+			int maxFileBytes, @Nullable PayloadListener listener, Supplier<ObjectProvider<JsonMapper>> httpMappers,
 			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<CallMonitor> monitors,
 			ObjectProvider<RpcMapperCustomizer> customizers) {
 		this.properties = properties;
 		this.httpZone = httpZone;
 		this.pageSizes = pageSizes;
 		this.maxFileBytes = maxFileBytes;
-		this.warnings = warnings;
+		this.listener = listener;
 		this.httpMappers = httpMappers;
 		this.modules = modules;
 		this.monitors = monitors;
@@ -96,11 +93,6 @@ public final class ApplicationJackson {
 		return this.pageSizes;
 	}
 
-	/** Run a check of payload types, on any thread. */
-	void check(Runnable check) {
-		this.warnings.run(check);
-	}
-
 	/** Record why a type of a contract is unusable, and return whether that is new. */
 	boolean isNewObstacle(String contract, String obstacle) {
 		return this.obstacles.add(List.of(contract, obstacle));
@@ -111,8 +103,8 @@ public final class ApplicationJackson {
 		return this.maxFileBytes;
 	}
 
-	PayloadChecks checks() {
-		return this.checks;
+	@Nullable PayloadListener listener() {
+		return this.listener;
 	}
 
 	public boolean appliesViews() {
@@ -120,7 +112,7 @@ public final class ApplicationJackson {
 	}
 
 	/** Return whether the application has chosen other payloads for RPC than for HTTP. */
-	boolean isOptedOut() {
+	public boolean isOptedOut() {
 		return Boolean.FALSE.equals(this.properties.applyModulesAndViews());
 	}
 
@@ -162,7 +154,7 @@ public final class ApplicationJackson {
 	}
 
 	/** Return the mapper of the application's controllers, or null. */
-	@Nullable ObjectMapper httpMapper() {
+	public @Nullable ObjectMapper httpMapper() {
 		return this.httpMappers.get().getIfUnique();
 	}
 
@@ -170,7 +162,7 @@ public final class ApplicationJackson {
 	 * Return a mapper that also has the module beans, or the same one if that adds
 	 * nothing.
 	 */
-	ObjectMapper withModuleBeans(ObjectMapper mapper) {
+	public ObjectMapper withModuleBeans(ObjectMapper mapper) {
 		try {
 			List<JacksonModule> found = appliesViews() ? List.of() : moduleBeans();
 			return found.isEmpty() ? mapper : mapper.rebuild().addModules(found).build();

@@ -17,7 +17,6 @@ import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.PageSizes;
-import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.transport.ServerProperties;
 
@@ -33,7 +32,6 @@ public final class ApplicationJacksonFactory {
 	}
 
 	public static ApplicationJackson create(BeanFactory beans) {
-		StartupWarnings warnings = StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class));
 		Environment environment = beans.getBeanProvider(Environment.class).getIfUnique();
 		SerializationProperties properties = Objects.requireNonNullElse(
 				beans.getBeanProvider(SerializationProperties.class).getIfAvailable(),
@@ -41,9 +39,10 @@ public final class ApplicationJacksonFactory {
 		PageSizes pageSizes = pageSizesOfControllers(environment, beans).limitedTo(properties.maxPageSize());
 		String zone = (environment != null) ? environment.getProperty("spring.jackson.time-zone") : null;
 		return new ApplicationJackson(properties, StringUtils.hasText(zone) ? TimeZone.getTimeZone(zone.strip()) : null,
-				pageSizes, largestPayload(environment, beans), warnings, () -> beans.getBeanProvider(JsonMapper.class),
-				() -> beans.getBeanProvider(JacksonModule.class), beans.getBeanProvider(CallMonitor.class),
-				beans.getBeanProvider(RpcMapperCustomizer.class));
+				pageSizes, largestPayload(environment, beans),
+				beans.getBeanProvider(PayloadListener.class).getIfUnique(),
+				() -> beans.getBeanProvider(JsonMapper.class), () -> beans.getBeanProvider(JacksonModule.class),
+				beans.getBeanProvider(CallMonitor.class), beans.getBeanProvider(RpcMapperCustomizer.class));
 	}
 
 	static ApplicationJackson withoutBeans() {

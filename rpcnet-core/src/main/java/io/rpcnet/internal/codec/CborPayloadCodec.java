@@ -9,6 +9,7 @@ import org.springframework.util.ClassUtils;
 import tools.jackson.databind.JacksonModule;
 
 import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.cbor.CborScalars;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.CborTuple;
 import io.rpcnet.internal.cbor.CborValueCodec;
@@ -22,7 +23,7 @@ import io.rpcnet.internal.lifecycle.Lazy;
  * payloads of plain ones.
  */
 public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec> jackson,
-		PayloadChecks checks) implements DefaultFormat {
+		ApplicationJackson application) implements DefaultFormat {
 
 	/**
 	 * Create the format.
@@ -37,13 +38,13 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		return new CborPayloadCodec(plain && !application.isCustomized(),
 				new Lazy<>(
 						() -> JacksonPayloadCodec.cbor(plain ? List.of() : JacksonMappers.findModules(), application)),
-				application.checks());
+				application);
 	}
 
 	@Override
 	public DefaultFormat with(PayloadNames names) {
 		return new CborPayloadCodec(this.knowsPlainTypes, new Lazy<>(() -> this.jackson.get().with(names)),
-				this.checks);
+				this.application);
 	}
 
 	@Override
@@ -69,11 +70,22 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		return this.knowsPlainTypes ? PlainShapeFinder.find(type) : null;
 	}
 
+	@Override
+	public void report(String route, Type type, @Nullable Class<?> view, boolean client, boolean sent) {
+		PayloadListener listener = this.application.listener();
+		if (listener != null && !PayloadCodecs.isRaw(type)
+				&& !(type instanceof Class<?> raw && CborScalars.of(raw) != null)) {
+			// Jackson has been loaded if any type so far was not plain
+			listener
+				.declared(new Payload(route, type, view, client, sent, this.knowsPlainTypes && !this.jackson.isMade(),
+						this.application, () -> this.jackson.get().mapper()));
+		}
+	}
+
 	// An event loop would otherwise spend the time to load Jackson on the first payload
 	@Override
 	public void prepare() {
-		this.jackson.get().prepare();
-		this.checks.check(this.jackson.get().mapper());
+		this.jackson.get();
 	}
 
 }

@@ -1,5 +1,9 @@
 package io.rpcnet.internal.codec;
 
+import java.lang.reflect.Type;
+
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.codec.PayloadCodec;
 
 /**
@@ -17,9 +21,14 @@ interface DefaultFormat extends PayloadCodec {
 	}
 
 	/**
-	 * Do what takes time and is not needed at startup: load what the first payload may
-	 * need, and check the types of payloads for content that would be lost.
+	 * Report a type of a method to the application's {@link PayloadListener}.
+	 * @param view the JSON view that the handler declares for it, or null
+	 * @param sent whether this side writes its values
 	 */
+	default void report(String route, Type type, @Nullable Class<?> view, boolean client, boolean sent) {
+	}
+
+	/** Load what the first payload may need, and startup did not. */
 	default void prepare() {
 	}
 

@@ -22,6 +22,7 @@ import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
+import io.rpcnet.internal.codec.jackson.UndeclaredClasses;
 import io.rpcnet.internal.codec.jackson.UnknownFields;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -46,14 +47,22 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
 
 	ObjectWriter writer(JavaType type) {
-		ObjectWriter writer = this.application.checks()
-			.observe(this.mapper.writer(), this.names)
-			.withView(this.names.result() ? view(0) : null)
+		ObjectWriter writer = guarded(this.mapper.writer()).withView(this.names.result() ? view(0) : null)
 			.withAttribute(FileTypes.BUDGET, this.application.maxFileBytes());
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
 		return DeclaredType.writer(
 				SealedSerializers.handles(type) ? writer.without(SerializationFeature.EAGER_SERIALIZER_FETCH) : writer,
 				type);
+	}
+
+	private ObjectWriter guarded(ObjectWriter writer) {
+		PayloadListener listener = this.application.listener();
+		if (listener == null || !this.names.isSent() || this.names.isBuiltIn()) {
+			return writer;
+		}
+		Class<?> view = this.names.result() ? this.names.view(0) : null;
+		return UndeclaredClasses.guard(writer, (type) -> listener.objection(new Payload(this.names.route(), type, view,
+				this.names.client(), true, false, this.application, () -> this.mapper)));
 	}
 
 	/** Return the reader of the value with an index in the payload. */

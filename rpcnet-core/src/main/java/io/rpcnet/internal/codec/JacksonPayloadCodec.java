@@ -30,15 +30,15 @@ import io.rpcnet.internal.lifecycle.Lazy;
  * @see "RFC 8949, Concise Binary Object Representation"
  * @see "RFC 8259, The JavaScript Object Notation"
  */
-public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector, LostContent lostContent,
-		List<JacksonModule> modules, ObjectMapper standard) implements DefaultFormat {
+public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector, List<JacksonModule> modules,
+		ObjectMapper standard) implements DefaultFormat {
 
 	private static JacksonPayloadCodec of(String mimeType, ObjectMapper standard, List<JacksonModule> modules,
 			ApplicationJackson application, Consumer<ByteBuf> check) {
 		ObjectMapper mapper = application.customize(standard);
 		JacksonFormat format = new JacksonFormat(mimeType, mapper, check, PayloadNames.NONE, application,
 				new Lazy<>(() -> application.withModuleBeans(mapper)), false);
-		return new JacksonPayloadCodec(format, new TypeInspector(mapper), new LostContent(mapper), modules, standard);
+		return new JacksonPayloadCodec(format, new TypeInspector(mapper), modules, standard);
 	}
 
 	/**
@@ -69,18 +69,13 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	}
 
 	private JacksonPayloadCodec with(JacksonFormat other) {
-		return new JacksonPayloadCodec(other, this.inspector, this.lostContent, this.modules, this.standard);
+		return new JacksonPayloadCodec(other, this.inspector, this.modules, this.standard);
 	}
 
 	@Override
 	public JacksonPayloadCodec with(PayloadNames names) {
 		// Other nodes and the CLI do not have the application's configuration
 		return with((names.isBuiltIn() ? this.format.with(this.standard) : this.format).with(names));
-	}
-
-	@Override
-	public void prepare() {
-		this.format.application().check(this.lostContent::check);
 	}
 
 	ObjectMapper mapper() {
@@ -137,9 +132,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	private JavaType inspected(Type type, Set<JavaType> content) {
 		JavaType constructed = this.format.mapper().constructType(type);
 		if (!this.format.names().isBuiltIn()) {
-			Set<JavaType> found = this.inspector.inspect(constructed);
-			content.addAll(found);
-			this.lostContent.add(found, this.format.names());
+			content.addAll(this.inspector.inspect(constructed));
 		}
 		return constructed;
 	}

@@ -3,6 +3,8 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.Type;
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.lifecycle.Lazy;
 
@@ -12,9 +14,10 @@ import io.rpcnet.internal.lifecycle.Lazy;
  * @param mimeType the MIME type
  * @param format the format
  * @param strict creates the variant that rejects input which would become another value
+ * @param cbor the CBOR format that has the same configuration
  */
-record LazyFormat(String mimeType, Lazy<? extends DefaultFormat> format,
-		Lazy<? extends DefaultFormat> strict) implements DefaultFormat {
+record LazyFormat(String mimeType, Lazy<? extends DefaultFormat> format, Lazy<? extends DefaultFormat> strict,
+		DefaultFormat cbor) implements DefaultFormat {
 
 	@Override
 	public ValueCodec value(Type type) {
@@ -29,14 +32,12 @@ record LazyFormat(String mimeType, Lazy<? extends DefaultFormat> format,
 	@Override
 	public DefaultFormat with(PayloadNames names) {
 		return new LazyFormat(this.mimeType, new Lazy<>(() -> this.format.get().with(names)),
-				new Lazy<>(() -> this.strict.get().with(names)));
+				new Lazy<>(() -> this.strict.get().with(names)), this.cbor);
 	}
 
 	@Override
-	public void prepare() {
-		if (this.format.isMade()) {
-			this.format.get().prepare();
-		}
+	public void report(String route, Type type, @Nullable Class<?> view, boolean client, boolean sent) {
+		this.cbor.report(route, type, view, client, sent);
 	}
 
 }

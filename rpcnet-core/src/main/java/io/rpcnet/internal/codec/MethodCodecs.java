@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec;
 
+import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.DeclaredError;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.internal.lifecycle.Lazy;
@@ -72,9 +75,6 @@ public final class MethodCodecs {
 			this.first.get();
 		}
 		for (PayloadCodec codec : codecs) {
-			if (!builtIn && codec instanceof CborPayloadCodec cbor) {
-				cbor.checks().add(method, this.errors.all(), views);
-			}
 			if (!mayWait(codec, builtIn)) {
 				known(codec.mimeType());
 			}
@@ -82,6 +82,31 @@ public final class MethodCodecs {
 		if (KotlinDetector.isKotlinReflectPresent() && !builtIn) {
 			this.strictJson.get();
 			this.lenientJson.get();
+		}
+		// An application's own format may have replaced CBOR
+		for (PayloadCodec codec : codecs) {
+			if (!builtIn && codec instanceof DefaultFormat format && known(codec.mimeType()) != null) {
+				report(method, format);
+				break;
+			}
+		}
+	}
+
+	private void report(ContractMethod method, DefaultFormat format) {
+		JsonViews views = this.views;
+		boolean client = views == null;
+		ObjIntConsumer<Type> input = (type, position) -> format.report(method.route(), type,
+				(views != null) ? views.ofParameter(position) : null, client, client);
+		method.values().forEach((value) -> input.accept(value.type(), value.position()));
+		if (method.stream() != null) {
+			input.accept(method.stream().type(), method.stream().position());
+		}
+		if (method.resultType() != null) {
+			format.report(method.route(), method.resultType(), (views != null) ? views.ofResult() : null, client,
+					!client);
+		}
+		for (DeclaredError error : this.errors.all()) {
+			error.properties().forEach((each) -> format.report(method.route(), each.type(), null, client, !client));
 		}
 	}
 

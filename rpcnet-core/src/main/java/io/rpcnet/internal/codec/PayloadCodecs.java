@@ -28,7 +28,6 @@ import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.StrictValues;
 import io.rpcnet.internal.lifecycle.Lazy;
-import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.NettyThreadLocals;
 
@@ -152,8 +151,7 @@ public final class PayloadCodecs {
 
 	/**
 	 * Prepare on another thread what formats need for some payloads and did not load at
-	 * startup. Otherwise the first such payload would load it on an event loop. Also warn
-	 * about types whose values would arrive without a part of their content.
+	 * startup. Otherwise the first such payload would load it on an event loop.
 	 * @param codecs the formats
 	 */
 	public static void prepareAside(List<PayloadCodec> codecs) {
@@ -190,9 +188,8 @@ public final class PayloadCodecs {
 		CborPayloadCodec cbor = CborPayloadCodec.of(application);
 		Map<String, PayloadCodec> merged = new LinkedHashMap<>();
 		merged.put(CBOR, cbor);
-		StartupWarnings.current().expect(cbor::prepare);
 		Lazy<JacksonPayloadCodec> json = new Lazy<>(() -> cbor.jackson().get().asJson());
-		merged.put(JSON, new LazyFormat(JSON, json, new Lazy<>(() -> json.get().strict())));
+		merged.put(JSON, new LazyFormat(JSON, json, new Lazy<>(() -> json.get().strict()), cbor));
 		if (PROTOBUF_PRESENT) {
 			merged.put(PROTOBUF, new ProtobufPayloadCodec());
 		}

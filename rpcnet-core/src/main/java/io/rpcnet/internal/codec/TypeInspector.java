@@ -28,7 +28,7 @@ import io.rpcnet.internal.codec.jackson.support.Libraries;
  * Rejects, at startup, types that Jackson would reject during a call or write in a form
  * that no receiver can read. It also checks all types that a type contains, at any depth.
  */
-record TypeInspector(ObjectMapper mapper) {
+public record TypeInspector(ObjectMapper mapper) {
 
 	// A generic type can contain itself with new type arguments, without end
 	private static final int MAX_TYPES = 1000;
@@ -40,7 +40,7 @@ record TypeInspector(ObjectMapper mapper) {
 	 * @return the type, followed by all types inside it
 	 * @throws IllegalArgumentException if Jackson cannot write and read it
 	 */
-	Set<JavaType> inspect(JavaType type) {
+	public Set<JavaType> inspect(JavaType type) {
 		Set<JavaType> seen = new LinkedHashSet<>();
 		inspect(type, seen);
 		return seen;
@@ -92,7 +92,7 @@ record TypeInspector(ObjectMapper mapper) {
 		}
 	}
 
-	static BeanDescription describe(MapperConfig<?> config, JavaType type) {
+	public static BeanDescription describe(MapperConfig<?> config, JavaType type) {
 		ClassIntrospector introspector = config.classIntrospectorInstance();
 		return (config instanceof SerializationConfig)
 				? introspector.introspectForSerialization(type, introspector.introspectClassAnnotations(type))
@@ -100,7 +100,7 @@ record TypeInspector(ObjectMapper mapper) {
 	}
 
 	/** Return the named subtypes of a polymorphic type. */
-	static Stream<JavaType> subtypes(ObjectMapper mapper, JavaType type) {
+	public static Stream<JavaType> subtypes(ObjectMapper mapper, JavaType type) {
 		SerializationConfig config = mapper.serializationConfig();
 		return config.getSubtypeResolver()
 			.collectAndResolveSubtypesByClass(config, describe(config, type).getClassInfo())
@@ -129,7 +129,7 @@ record TypeInspector(ObjectMapper mapper) {
 		}
 	}
 
-	static List<BeanPropertyDefinition> properties(BeanDescription description) {
+	private static List<BeanPropertyDefinition> properties(BeanDescription description) {
 		try {
 			return description.findProperties();
 		}

@@ -37,7 +37,7 @@ import io.rpcnet.internal.contract.Contract;
  * Finds out why Jackson cannot read or write any value of a type that it accepts. Jackson
  * itself reports this only when there is a value, and its message may quote the value.
  */
-final class UnusableTypes {
+public final class UnusableTypes {
 
 	private final DeserializationContext context;
 
@@ -81,7 +81,7 @@ final class UnusableTypes {
 	/**
 	 * Return why values of a type, or values in them, cannot be read, or null.
 	 */
-	static @Nullable String whyUnreadable(ObjectMapper mapper, JavaType type) {
+	public static @Nullable String whyUnreadable(ObjectMapper mapper, JavaType type) {
 		return new UnusableTypes(JacksonInternals.deserializationContext(mapper)).whyUnreadable(type);
 	}
 

@@ -102,11 +102,11 @@ public enum StartupWarning {
 	HIDDEN_CLIENT,
 
 	/**
-	 * The application's JSON configuration hides a field, but does not apply to RPC
-	 * payloads.
+	 * Error: the application's JSON configuration hides or masks a value over HTTP, but
+	 * does not apply to RPC payloads.
 	 * <p>
-	 * Fix: Set {@code rpcnet.serialization.apply-modules-and-views} to {@code true}, or
-	 * declare an {@code RpcMapperCustomizer}.
+	 * Fix: Set {@code rpcnet.serialization.apply-modules-and-views} to {@code true} or
+	 * {@code false}, or declare an {@code RpcMapperCustomizer}.
 	 */
 	HIDDEN_FIELD,
 
@@ -214,8 +214,8 @@ public enum StartupWarning {
 	LAZY_ENTITY,
 
 	/**
-	 * A value will arrive incomplete or changed, because Jackson does not read it back as
-	 * it was written. For example, a field has no getter.
+	 * A value will arrive incomplete or changed. An error if a constructor parameter, a
+	 * setter or an accessor exposes the lost field.
 	 * <p>
 	 * Fix: Change the type as the message describes, for example by adding a getter or by
 	 * making it a record.
@@ -413,7 +413,7 @@ public enum StartupWarning {
 	VIRTUAL_THREAD_INTERRUPTS,
 
 	/**
-	 * A property of an argument is write-only, so the client does not send it.
+	 * Error: a property of an argument is write-only, so the client does not send it.
 	 * <p>
 	 * Fix: Use a separate type for the argument, in which the property is not hidden.
 	 */

@@ -6,9 +6,6 @@ import java.util.Set;
 import java.util.UUID;
 
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JacksonModule;
@@ -29,20 +26,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that an application's Jackson module takes precedence over {@link PayloadModule}.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class ApplicationModuleTests {
 
 	private static final Set<String> SECRET = Set.of("secret");
 
 	@Test
-	void moduleHidesAFieldOfBeansAndSimpleRecords(CapturedOutput output) {
+	void moduleHidesAFieldOfBeansAndSimpleRecords() {
 		JacksonPayloadCodec cbor = cbor(new SimpleModule().setSerializerModifier(new Hiding()));
 		for (Object user : List.of(new User(), new Login("Ada", "1234"))) {
 			assertThat(Format.CBOR.tree(cbor.value(user.getClass()).encode(user))).hasToString("{\"name\":\"Ada\"}");
 			assertThat(Format.JSON.tree(cbor.asJson().value(user.getClass()).encode(user))).hasSize(1);
 		}
-		cbor.prepare();
-		assertThat(output).doesNotContain("'secret'");
 	}
 
 	@Test

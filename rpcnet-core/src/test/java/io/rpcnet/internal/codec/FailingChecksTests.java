@@ -1,9 +1,7 @@
 package io.rpcnet.internal.codec;
 
 import java.util.List;
-import java.util.Map;
 
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -11,10 +9,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.Answers;
 import org.mockito.MockedStatic;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.ValueCodec;
@@ -37,12 +33,12 @@ import static org.mockito.Mockito.mockStatic;
 @ExtendWith(OutputCaptureExtension.class)
 class FailingChecksTests {
 
-	private static final String[] WARNINGS = { "will fail", "arrive without 'note'", "the fields [article]" };
+	private static final String WARNING = "will fail";
 
 	@Test
-	void whenInternalsArePresentThenEachCheckWarns(CapturedOutput output) {
+	void whenInternalsArePresentThenTheCheckWarns(CapturedOutput output) {
 		startAndCall();
-		assertThat(output).contains(WARNINGS);
+		assertThat(output).contains(WARNING);
 	}
 
 	@Test
@@ -53,7 +49,7 @@ class FailingChecksTests {
 			startAndCall();
 			internals.verify(() -> JacksonInternals.deserializationContext(any()), atLeastOnce());
 		}
-		assertThat(output).doesNotContain(WARNINGS);
+		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@ParameterizedTest
@@ -68,13 +64,10 @@ class FailingChecksTests {
 	}
 
 	private static void startAndCall() {
-		JsonMapper http = JsonMapper.builder().addMixIn(Order.class, OutputArticle.class).build();
-		List<PayloadCodec> formats = PayloadCodecs.with(List.of(),
-				ApplicationJacksonFactory.create(new StaticListableBeanFactory(Map.of("mapper", http))));
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of());
 		ContractMethod method = Contract.of(Orders.class).methods().get(0);
 		MethodCodecs codecs = new MethodCodecs(method, formats, ListedErrors.NONE, new JsonViews(method, Orders.class));
 		codecs.check(method);
-		((DefaultFormat) formats.get(0)).prepare();
 		Object[] arguments = new Object[2];
 		codecs.preferred(PayloadCodecs.CBOR)
 			.arguments()
@@ -91,17 +84,6 @@ class FailingChecksTests {
 	public static class Order {
 
 		public String article;
-
-		private String note;
-
-		public void setNote(String note) {
-			this.note = note;
-		}
-
-	}
-
-	@JsonIgnoreProperties(value = "article", allowGetters = true)
-	interface OutputArticle {
 
 	}
 

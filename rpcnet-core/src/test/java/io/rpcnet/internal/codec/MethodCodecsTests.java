@@ -138,7 +138,7 @@ class MethodCodecsTests {
 		PayloadCodec json = new LazyFormat("application/json", new Lazy<>(() -> {
 			made.incrementAndGet();
 			return Format.json();
-		}), new Lazy<>(Format::json));
+		}), new Lazy<>(Format::json), Format.cbor());
 		MethodCodecs values = new MethodCodecs(method("values"), List.of(Format.cbor(), json));
 		assertThat(made).hasValue(0);
 		assertThat(values.find("application/json")).isSameAs(values.find("application/json")).isNotNull();

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.UUID;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -38,33 +37,15 @@ class RenamedPropertiesTests {
 	}
 
 	@Test
-	void valueThatEachObjectMakesAnewIsNamedAtStartup(CapturedOutput output) {
-		check(Generated.class);
-		assertThat(output).containsOnlyOnce("'orderId'");
-	}
-
-	@Test
 	void valueThatEachObjectMakesAnewIsNamedWhenItArrives(CapturedOutput output) {
 		Format.cbor().value(Generated.class).decode(Format.CBOR.value(Generated.class).encode(new Generated()));
 		assertThat(output).containsOnlyOnce("'orderId'");
 	}
 
 	@Test
-	void propertyWithoutGetterIsNamedUnlessItIsIgnored(CapturedOutput output) {
-		check(Account.class);
-		assertThat(output).containsOnlyOnce("'pageSize'").doesNotContain("'password'");
-	}
-
-	@Test
 	void fieldOfASubclassIsNamed(CapturedOutput output) {
 		Format.cbor().value(Order.class).encode(new RushOrder());
 		assertThat(output).containsOnlyOnce("'dueDay'");
-	}
-
-	private static void check(Class<?> type) {
-		JacksonPayloadCodec cbor = Format.cbor();
-		cbor.value(type);
-		cbor.prepare();
 	}
 
 	@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -105,34 +86,6 @@ class RenamedPropertiesTests {
 		@JsonProperty("id")
 		public UUID getOrderId() {
 			return this.orderId;
-		}
-
-	}
-
-	public static class Account {
-
-		private int pageSize;
-
-		private String password;
-
-		@JsonProperty("size")
-		public void setPageSize(int pageSize) {
-			this.pageSize = pageSize;
-		}
-
-		@JsonIgnore
-		public String getPassword() {
-			return this.password;
-		}
-
-		@JsonProperty
-		public void setPassword(String password) {
-			this.password = password;
-		}
-
-		@Override
-		public String toString() {
-			return "Account with pages of " + this.pageSize;
 		}
 
 	}

@@ -27,13 +27,11 @@ import org.springframework.web.multipart.MultipartFile;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
-import io.rpcnet.Timeouts;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
-import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link WarningProperties}, with the page classes of MyBatis-Plus and
@@ -49,12 +47,10 @@ class StartupWarningsTests {
 
 	@Test
 	void eachTypeAndContractHasOneWarningThatFailsTheStart() {
-		assertThatRuntimeException()
-			.isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a",
-					"--spring.servlet.multipart.max-file-size=1MB"))
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a",
+				"--rpcnet.warnings.ignore=lost-property:com.*.Page", "--spring.servlet.multipart.max-file-size=1MB"))
 			.satisfies((failure) -> assertThat(ids(failure.getMessage())).containsExactlyInAnyOrder("plaintext",
-					"unknown-property:rpcnet.node.lable", "lost-property:com.github.pagehelper.Page",
-					"lost-property:" + Page.class.getName(),
+					"unknown-property:rpcnet.node.lable",
 					"multipart-limit:shop.Customers", "caller-chosen-parameter:shop.Customers"));
 	}
 
@@ -67,12 +63,11 @@ class StartupWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
-	void checkAfterStartupIgnoresOnlyTheNamedType(CapturedOutput output) {
-		this.nodes.start(Shop.class, "--rpcnet.warnings.ignore=lost-property:" + Page.class.getName());
-		await().atMost(Timeouts.SOON)
-			.untilAsserted(() -> assertThat(output).contains("[lost-property:com.github.pagehelper.Page]"));
-		assertThat(output).doesNotContain("Values of com.baomidou");
+	void ignoringAnErrorCoversOnlyTheNamedType() {
+		assertThatRuntimeException().isThrownBy(
+				() -> this.nodes.start(Shop.class, "--rpcnet.warnings.ignore=lost-property:" + Page.class.getName()))
+			.withStackTraceContaining("[lost-property:com.github.pagehelper.Page]")
+			.withMessageNotContaining("Values of com.baomidou");
 	}
 
 	private static Stream<String> ids(String text) {

@@ -52,25 +52,6 @@ public final class GetterOnlyCollections extends ValueDeserializerModifier {
 		return property instanceof Property;
 	}
 
-	/**
-	 * Return whether a property is known to skip what it receives.
-	 * @param sample an empty instance of its class, or null if there is none
-	 */
-	public static boolean skips(BeanProperty property, @Nullable Object sample) {
-		return property instanceof Property own
-				&& ((sample != null) ? !isMutable(own.held(sample)) : own.field == null);
-	}
-
-	private static boolean isMutable(@Nullable Object held) {
-		try {
-			Collection<?> elements = (held instanceof Map<?, ?> map) ? map.keySet() : (Collection<?>) held;
-			return elements != null && !elements.removeAll(List.of());
-		}
-		catch (RuntimeException ex) {
-			return false;
-		}
-	}
-
 	private static final class Property extends SettableBeanProperty.Delegating {
 
 		private static final long serialVersionUID = 1L;

@@ -10,7 +10,6 @@ import io.netty.buffer.Unpooled;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
-import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.deser.std.StdScalarDeserializer;
 import tools.jackson.databind.ext.jdk8.OptionalDoubleDeserializer;
@@ -42,6 +41,8 @@ public final class PayloadModule extends SimpleModule {
 
 	@Override
 	public void setupModule(SetupContext context) {
+		// Added first, so that it wraps what all other modifiers return
+		context.addSerializerModifier(new UndeclaredClasses());
 		new OrderedCollections().addTo(context);
 		super.setupModule(context);
 		context.addSerializers(new SealedSerializers());
@@ -80,16 +81,6 @@ public final class PayloadModule extends SimpleModule {
 		public ByteBuf deserialize(JsonParser parser, DeserializationContext context) {
 			return Unpooled.wrappedBuffer(parser.getBinaryValue(context.getBase64Variant()));
 		}
-
-	}
-
-	/**
-	 * An attribute of a writer, which is called for each serializer of a class that
-	 * Jackson creates for that writer.
-	 */
-	public interface SerializerListener {
-
-		void serializerCreated(JavaType type);
 
 	}
 

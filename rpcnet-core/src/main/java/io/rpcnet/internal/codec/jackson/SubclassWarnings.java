@@ -21,7 +21,6 @@ import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.ValueSerializerModifier;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
-import io.rpcnet.internal.codec.jackson.PayloadModule.SerializerListener;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
@@ -45,9 +44,6 @@ final class SubclassWarnings extends ValueSerializerModifier {
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier description,
 			ValueSerializer<?> serializer) {
-		if (config.getAttributes().getAttribute(SerializerListener.class) instanceof SerializerListener listener) {
-			listener.serializerCreated(description.getType());
-		}
 		Class<?> type = serializer.handledType();
 		return (serializer instanceof BeanSerializerBase bean && !type.isRecord() && !Libraries.contain(type))
 				? new Serializer(bean) : serializer;

@@ -10,7 +10,6 @@ import java.util.Map;
 import com.networknt.schema.Schema;
 import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,11 +31,11 @@ import tools.jackson.databind.node.ObjectNode;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.Timeouts;
 import io.rpcnet.client.RpcClientFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests that a service of a JPA application behaves like the same code as a controller.
@@ -191,12 +190,11 @@ class ControllerComparisonTests {
 	@Test
 	void whenNothingIsSetThenStartupNamesTheDifferences(CapturedOutput output) throws Exception {
 		assertThat(output).doesNotContain("hides or replaces");
+		assertThatRuntimeException().isThrownBy(() -> nodes.start(LibraryApplication.class))
+			.withStackTraceContaining("the fields [supplier] of")
+			.withStackTraceContaining("summaries' include the fields [id, supplier, topics] of");
 		try (ConfigurableApplicationContext plain = nodes.start(LibraryApplication.class,
-				"--rpcnet.server.handlers.open-entity-manager=false")) {
-			Awaitility.await()
-				.atMost(Timeouts.SOON)
-				.untilAsserted(() -> assertThat(output).contains("the fields [supplier] of",
-						"summaries' include the fields [id, supplier, topics] of"));
+				"--rpcnet.serialization.apply-modules-and-views=false", "--rpcnet.server.handlers.open-entity-manager=false")) {
 			// Without an entity manager over RSocket, /rpc has none either
 			assertThat(post(plain, RPC + "rename", "{'id':1,'title':'Lost'}").statusCode()).isEqualTo(204);
 			assertThat(plain.getBean(Books.class).findById(1L)).map(Book::getTitle).hasValue("Assam");

@@ -46,7 +46,8 @@ class FieldCopyingTests {
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("rpcnet.client.timeout=60s", "rpcnet.client.wait-for-worker=60s");
+		.properties("rpcnet.client.timeout=60s", "rpcnet.client.wait-for-worker=60s",
+				"rpcnet.warnings.ignore=write-only-property");
 
 	private static Echo echo;
 

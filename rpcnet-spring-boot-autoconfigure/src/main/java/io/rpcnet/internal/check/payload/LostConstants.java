@@ -1,10 +1,9 @@
-package io.rpcnet.internal.codec;
+package io.rpcnet.internal.check.payload;
 
+import java.util.Comparator;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
@@ -13,50 +12,52 @@ import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.jdk.EnumDeserializer;
 
+import io.rpcnet.internal.check.Finding;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
- * Warns about enum constants that Jackson does not read back as it writes them.
+ * Finds enum constants that Jackson does not read back as it writes them.
  */
 record LostConstants(ObjectMapper mapper) {
 
-	// Applications configure one logger for all lost content
-	private static final Logger logger = LoggerFactory.getLogger(LostContent.class);
-
 	/** Write and read each constant of an enum. */
-	void check(Class<?> type) {
-		Stream.of((Enum<?>[]) type.getEnumConstants())
-			.filter((constant) -> !arrives(constant))
-			.findFirst()
-			.ifPresent((constant) -> StartupWarning.LOST_PROPERTY.reportFor(type.getName(), logger,
-					"Constants of {}, such as {}, are not read back as they are written, so they arrive as null or as another constant, or fail the call. "
-							+ "Add a @JsonValue method that returns a unique value, and accept that value in any @JsonCreator",
-					type.getName(), constant.name()));
+	Stream<Finding> check(Class<?> type) {
+		return Stream.of((Enum<?>[]) type.getEnumConstants())
+			.flatMap(this::roundTrip)
+			.max(Comparator.comparing(Finding::severity))
+			.stream();
 	}
 
-	private boolean arrives(Enum<?> constant) {
+	private Stream<Finding> roundTrip(Enum<?> constant) {
 		Class<?> type = constant.getDeclaringClass();
+		String message = "Constants of %s, such as %s, are not read back as they are written, so %s. "
+				+ "Add a @JsonValue method that returns a unique value, and accept that value in any @JsonCreator";
 		try {
-			return this.mapper.readValue(this.mapper.writerFor(type).writeValueAsBytes(constant), type) == constant;
+			Object read = this.mapper.readValue(this.mapper.writerFor(type).writeValueAsBytes(constant), type);
+			return (read == constant) ? Stream.empty() : Stream.of(Finding.error(StartupWarning.LOST_PROPERTY,
+					type.getName(),
+					message.formatted(type.getName(), constant.name(), "they arrive as null or as another constant")));
 		}
 		catch (RuntimeException ex) {
-			return false;
+			return Stream.of(Finding.warning(StartupWarning.UNUSABLE_TYPE, type.getName(),
+					message.formatted(type.getName(), constant.name(), "calls with them will fail")));
 		}
 	}
 
 	/** Check a property, whose format overrides that of its enum. */
-	void check(Class<?> owner, SettableBeanProperty property) {
+	Stream<Finding> check(Class<?> owner, SettableBeanProperty property) {
 		JavaType type = DeclaredType.innermost(property.getType());
 		JsonFormat format = property.getAnnotation(JsonFormat.class);
 		if (type.isEnumType() && format != null && format.shape().isNumeric()
 				&& property.getAnnotation(JsonDeserialize.class) == null && rejectsNumbers(type)) {
-			StartupWarning.UNUSABLE_TYPE.reportFor(owner.getName(), logger,
-					"Calls will fail if they contain '{}' of {}, because its enum is written as an ordinal, which receivers reject. "
-							+ "Remove @JsonFormat, or add a @JsonValue method to the enum",
-					property.getName(), owner.getName());
+			return Stream.of(Finding.warning(StartupWarning.UNUSABLE_TYPE, owner.getName(),
+					("Calls will fail if they contain '%s' of %s, because its enum is written as an ordinal, which receivers reject. "
+							+ "Remove @JsonFormat, or add a @JsonValue method to the enum")
+						.formatted(property.getName(), owner.getName())));
 		}
+		return Stream.empty();
 	}
 
 	private boolean rejectsNumbers(JavaType type) {

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec;
+package io.rpcnet.internal.check.payload;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -6,172 +6,101 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Stream;
+import java.util.concurrent.TimeUnit;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFilter;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.data.domain.Limit;
-import org.springframework.data.domain.Pageable;
 
-import io.rpcnet.codec.PayloadCodec;
-import io.rpcnet.internal.codec.ImmutableSamples.Fluent;
-import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.contract.JsonViews;
-import io.rpcnet.internal.contract.ListedErrors;
-import io.rpcnet.internal.log.StartupWarnings;
-import io.rpcnet.lifecycle.WarningProperties;
+import io.rpcnet.internal.check.Finding.Severity;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for {@link LostContent}.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class LostContentTests {
 
-	@Test
-	void whenConstructorHasAnotherNameThenWarnsOnce(CapturedOutput output) {
-		check(Renamed.class, Renamed[].class);
-		assertThat(output).containsOnlyOnce("'id'").containsOnlyOnce("'identifier'").contains("@JsonProperty");
-	}
-
-	@Test
-	void fieldOfACollectionIsNamedWithTheWayOut(CapturedOutput output) {
-		check(Page.class);
-		assertThat(output).containsOnlyOnce("'total'").contains("$Page", "Use a record");
-	}
-
-	@Test
-	void classThatJacksonDoesNotKnowIsNamedWithTheWayOut(CapturedOutput output) {
-		check(Days.class);
-		assertThat(output).containsOnlyOnce("Values of java.util.BitSet").contains("Use an array");
-	}
-
-	@Test
-	void propertyWithoutGetterIsNamed(CapturedOutput output) {
-		check(Fluent.class);
-		assertThat(output).containsOnlyOnce("'size'").contains("no getter");
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			Renamed          | ERROR   | 'id', because the constructor parameter is named 'identifier'
+			Page             | ERROR   | 'total', because only the elements
+			Days             | ERROR   | java.util.BitSet arrive empty
+			Average          | ERROR   | 'count', because there is no getter
+			InheritedAverage | ERROR   | 'count', because there is no getter
+			MutableAverage   | ERROR   | 'count', because there is no getter
+			MisnamedGetter   | ERROR   | 'count', because there is no getter
+			Account          | ERROR   | without 'pageSize', because there is no getter
+			Generated        | ERROR   | without 'id', because
+			Assigned         | ERROR   | without 'number', because
+			SameLabel        | ERROR   | arrive as null or as another constant
+			Numbered         | WARNING | such as A, are not read back
+			WithOrdinal      | WARNING | written as an ordinal
+			""")
+	void lossIsReportedOnce(String name, Severity severity, String message) throws ClassNotFoundException {
+		Class<?> type = Class.forName(getClass().getName() + "$" + name);
+		assertThat(CheckedFormats.findings(type, type.arrayType())).singleElement().satisfies((finding) -> {
+			assertThat(finding.message()).contains(message);
+			assertThat(finding.severity()).isEqualTo(severity);
+		});
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Average.class, InheritedAverage.class, MutableAverage.class, MisnamedGetter.class })
-	void otherGettersDoNotHideAFieldThatIsNotSent(Class<?> type, CapturedOutput output) {
-		check(type);
-		assertThat(output).containsOnlyOnce("'count', because there is no getter");
+	@ValueSource(classes = { Computing.class, Aliased.class, Box.class, Exception.class, Instant.class, Named.class })
+	void whatIsComputedOrArrivesIsNoFinding(Class<?> type) {
+		assertThat(CheckedFormats.findings(type)).isEmpty();
 	}
 
 	@Test
-	void fieldThatIsSentUnderItsAliasIsNotNamed(CapturedOutput output) {
-		check(Aliased.class);
-		assertThat(output).doesNotContain("arrive");
+	void computedCollectionsAreNoFinding() {
+		assertThat(CheckedFormats.text(CheckedFormats.findings(Usual.class))).doesNotContain("'tags'", "'sorted'",
+				"'nothing'", "'size'", "'id'");
 	}
 
 	@Test
-	void missingGetterBesideAComputedOneIsFatal() {
-		assertThat(isFatal(Fluent.class)).isTrue();
-		assertThat(isFatal(Average.class)).isTrue();
+	void everyPropertyThatIsOnlyWrittenIsNamed() {
+		assertThat(CheckedFormats.text(CheckedFormats.findings(OnlyWritten.class))).contains("'id'", "'name'", "'pets'",
+				"'cache'");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "assign, true, WARNING", "assign, false, WARNING", "assigned, false, WARNING", "assigned, true, ERROR",
+			"average, true, ERROR", "average, false, WARNING" })
+	void lossIsAnErrorOnlyForTheSideThatCausesIt(String method, boolean client, String severity) {
+		assertThat(new CheckedFormats().check(Shop.class, method, client)).startsWith(severity).hasLineCount(1);
 	}
 
 	@Test
-	void valueThatEachObjectMakesAnewIsNamed(CapturedOutput output) {
-		check(Generated.class);
-		assertThat(output).containsOnlyOnce("'id'").doesNotContain("'kind'");
-	}
-
-	@Test
-	void whatIsComputedOrArrivesIsNotNamed(CapturedOutput output) {
-		check(Computing.class, Usual.class, Object.class, Exception.class, Instant.class, List.class);
-		assertThat(output).doesNotContain("arrive");
-	}
-
-	@Test
-	void valueWithAnExternalTypeNameIsNotNamed(CapturedOutput output) {
-		check(Box.class);
-		Box box = new Box("orange", new Orange(2));
-		assertThat(Format.CBOR.roundTrip(Box.class, box)).isEqualTo(box);
-		assertThat(output).doesNotContain("arrive");
-	}
-
-	@Test
-	void everyPropertyThatIsOnlyWrittenIsNamed(CapturedOutput output) {
-		check(OnlyWritten.class, Assigned.class);
-		assertThat(output).contains("'id'", "'name'", "'pets'", "'cache'", "'number'").doesNotContain("'text'");
-	}
-
-	@Test
-	void clientNamesWriteOnlyPropertiesOfArguments(CapturedOutput output) {
-		checkContract(false);
-		assertThat(output).doesNotContain("write-only");
-		checkContract(true);
-		assertThat(output).containsOnlyOnce("'password', because it is write-only, so the client of 'Shop.register'")
+	void writeOnlyPropertyOfAnArgumentIsAnErrorForTheClient() {
+		assertThat(new CheckedFormats().check(Shop.class, "register", false)).isEmpty();
+		assertThat(new CheckedFormats().check(Shop.class, "register", true))
+			.containsOnlyOnce("'password', because it is write-only, so the client of 'Shop.register'")
 			.contains("'pin'")
-			.doesNotContain("'note'", "'hash'");
+			.doesNotContain("WARNING", "'note'", "'hash'");
 	}
 
-	@Test
-	void senderNamesATypeWithoutItsFilter(CapturedOutput output) {
-		checkContract(true);
-		assertThat(output).doesNotContain("@JsonFilter");
-		checkContract(false);
-		assertThat(output).containsOnlyOnce("'Shop.filtered' will fail").contains("@JsonFilter");
-	}
-
-	@Test
-	void receiverNamesASubtypeThatItCannotCreate(CapturedOutput output) {
-		checkContract(true);
-		assertThat(output).doesNotContain("will fail");
-		checkContract(false);
-		assertThat(output).contains("'Shop.first' will fail if they contain a Limit.Limited");
+	@ParameterizedTest
+	@CsvSource({ "filtered, @JsonFilter", "first, will fail if they contain a LostContentTests.Limited" })
+	void failureIsAWarningOnItsSide(String method, String message) {
+		assertThat(new CheckedFormats().check(Shop.class, method, true)).isEmpty();
+		assertThat(new CheckedFormats().check(Shop.class, method, false)).startsWith("WARNING").contains(message);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "plain, true", "map, true", "wildcard, true", "nested, true", "typed, false" })
-	void valueThatIsDeclaredAsObjectIsReported(String name, boolean reported, CapturedOutput output) {
-		List<PayloadCodec> formats = PayloadCodecs.with(List.of());
-		Contract.of(Untyped.class)
-			.methods()
-			.stream()
-			.filter((method) -> method.name().equals(name))
-			.forEach((method) -> new MethodCodecs(method, formats));
-		((DefaultFormat) formats.get(0)).prepare();
-		assertThat(output.getAll().contains("declared as Object, as in 'Untyped." + name)).isEqualTo(reported);
-	}
-
-	private static void checkContract(boolean client) {
-		List<PayloadCodec> formats = PayloadCodecs.with(List.of());
-		Contract.of(Shop.class)
-			.methods()
-			.forEach((method) -> new MethodCodecs(method, formats, ListedErrors.NONE,
-					client ? null : new JsonViews(method, Shop.class)));
-		((DefaultFormat) formats.get(0)).prepare();
-	}
-
-	private static boolean isFatal(Class<?> type) {
-		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true));
-		JacksonPayloadCodec cbor = Format.cbor();
-		cbor.value(type);
-		warnings.run(cbor.lostContent()::check);
-		return catchThrowable(warnings::verify) != null;
-	}
-
-	static void check(Class<?>... types) {
-		JacksonPayloadCodec cbor = Format.cbor();
-		Stream.of(types).forEach(cbor::value);
-		cbor.prepare();
+	void valueThatIsDeclaredAsObjectIsAWarning(String method, boolean reported) {
+		assertThat(new CheckedFormats().check(Untyped.class, method, true)
+			.startsWith("WARNING Values that are declared as Object, as in 'Untyped." + method)).isEqualTo(reported);
 	}
 
 	public static final class Renamed {
@@ -406,7 +335,7 @@ class LostContentTests {
 
 		void nested(int count, List<Query> queries);
 
-		Result<Map<String, Long>> typed(Result<Void> previous, Pageable request);
+		Result<Map<String, Long>> typed(Result<Void> previous);
 
 	}
 
@@ -418,7 +347,11 @@ class LostContentTests {
 
 	interface Shop {
 
-		Signup current();
+		void assign(Assigned value);
+
+		Assigned assigned();
+
+		void average(MutableAverage value);
 
 		Login register(List<Signup> signups, Card card);
 
@@ -437,6 +370,60 @@ class LostContentTests {
 
 	@JsonIgnoreProperties(value = "pin", allowSetters = true)
 	record Card(String number, String pin) {
+	}
+
+	sealed interface Limit {
+
+	}
+
+	static final class Limited implements Limit {
+
+		private Limited(int first, int second) {
+		}
+
+	}
+
+	interface Named {
+
+		String getName();
+
+	}
+
+	record WithOrdinal(@JsonFormat(shape = JsonFormat.Shape.NUMBER) TimeUnit value) {
+	}
+
+	@JsonFormat(shape = JsonFormat.Shape.NUMBER)
+	enum Numbered {
+
+		A
+
+	}
+
+	enum SameLabel {
+
+		A, B;
+
+		@Override
+		public String toString() {
+			return "Same";
+		}
+
+	}
+
+	public static class Account {
+
+		private int pageSize;
+
+		@JsonProperty("size")
+		public void setPageSize(int pageSize) {
+			this.pageSize = pageSize;
+		}
+
+		@Override
+		public String toString() {
+			return "Account with pages of " + this.pageSize;
+		}
+
 	}
 
 	@JsonFilter("fields")

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec;
+package io.rpcnet.internal.check.payload;
 
 import java.io.IOException;
 import java.net.URL;
@@ -6,8 +6,10 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,9 +26,9 @@ final class RandomClasses {
 
 	private static final List<String> TYPES = List.of("boolean", "byte", "short", "char", "int", "long", "float",
 			"double", "Integer", "Boolean", "Double", "String", "BigDecimal", "BigInteger", "UUID", "Instant",
-			"LocalDate", "LocalDateTime", "ZonedDateTime", "Duration", "TimeUnit", "URI", "Locale", "BitSet", "byte[]",
-			"int[]", "String[]", "Optional<String>", "Map<String, Object>", "Object", "java.sql.Date", "java.sql.Time",
-			"java.sql.Timestamp", "Calendar");
+			"LocalDate", "LocalDateTime", "ZonedDateTime", "Duration", "TimeUnit", "URI", "Locale", "LocalTime",
+			"OffsetDateTime", "Date", "byte[]", "int[]", "String[]", "Optional<String>", "Map<String, Object>",
+			"Object", "java.sql.Date", "java.sql.Time", "java.sql.Timestamp", "Calendar");
 
 	private static final List<String> KEYS = List.of("String", "Integer", "TimeUnit", "java.sql.Date", "java.sql.Time",
 			"java.sql.Timestamp");
@@ -50,9 +52,15 @@ final class RandomClasses {
 			public class Shop {
 			""";
 
+	private static final Set<Kind> LOSSY = EnumSet.range(Kind.LIST, Kind.UNSUPPORTED);
+
+	private static final Set<Kind> GETTERS_ONLY = EnumSet.range(Kind.ENTITY, Kind.RENAMED);
+
 	private final Random random;
 
 	private final List<String> known = new ArrayList<>();
+
+	private final List<String> lossy = new ArrayList<>();
 
 	private final List<String> generic = new ArrayList<>();
 
@@ -76,7 +84,14 @@ final class RandomClasses {
 		ToolProvider.getSystemJavaCompiler()
 			.run(null, null, null, "-proc:none", "-parameters", "-nowarn", file.toString());
 		ClassLoader loader = new URLClassLoader(new URL[] { folder.toUri().toURL() });
-		return classes.known.stream().<Class<?>>map((name) -> load(loader, name)).toList();
+		return Stream.concat(classes.known.stream(), classes.lossy.stream())
+			.<Class<?>>map((name) -> load(loader, name))
+			.toList();
+	}
+
+	/** Return whether a class is of a kind that loses content. No class contains one. */
+	static boolean isLossy(Class<?> type) {
+		return LOSSY.stream().anyMatch((kind) -> type.getSimpleName().matches("(?i)" + kind + "\\d+"));
 	}
 
 	private static Class<?> load(ClassLoader loader, String name) {
@@ -89,15 +104,17 @@ final class RandomClasses {
 	}
 
 	private void add(Kind kind) {
-		String name = StringUtils.capitalize(kind.name().toLowerCase()) + (this.known.size() + this.generic.size());
+		String name = StringUtils.capitalize(kind.name().toLowerCase())
+				+ (this.known.size() + this.generic.size() + this.lossy.size());
 		List<String> names = new ArrayList<>(NAMES);
 		List<Property> properties = Stream.generate(() -> names.remove(this.random.nextInt(names.size())))
 			.limit(2 + this.random.nextInt(4))
 			.map((property) -> new Property(type(), property, this.random.nextBoolean()))
+			.map((property) -> GETTERS_ONLY.contains(kind) ? property.withoutFlagName() : property)
 			.toList();
 		this.source.append(kind.write(name, properties, this.known.isEmpty() ? "Object" : pick(this.known)))
 			.append('\n');
-		((kind == Kind.GENERIC) ? this.generic : this.known).add(name);
+		((kind == Kind.GENERIC) ? this.generic : LOSSY.contains(kind) ? this.lossy : this.known).add(name);
 		if (kind == Kind.SUBCLASS) {
 			this.known.add(name + "Base");
 		}
@@ -128,6 +145,11 @@ final class RandomClasses {
 	 * than those of an editor
 	 */
 	private record Property(String type, String name, boolean lombok) {
+
+		// Without a setter, Jackson does not find the field 'isOpen' of 'isOpen()'
+		Property withoutFlagName() {
+			return declaration().equals("boolean isOpen") ? new Property(this.type, "open", this.lombok) : this;
+		}
 
 		String declaration() {
 			return this.type + " " + this.name;
@@ -307,11 +329,53 @@ final class RandomClasses {
 			}
 		},
 
+		CONVENIENCE {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return BEAN.write(name, properties, other)
+					.replaceFirst("\\{", "{ public %1$s() { } public %1$s(%2$s) { throw new IllegalStateException(); }"
+						.formatted(name, parameters(properties)));
+			}
+		},
+
 		LIST {
 			@Override
 			String write(String name, List<Property> properties, String other) {
 				return "public static class %s extends ArrayList<%s> { private int total; public int getTotal() { return this.total; } public void setTotal(int total) { this.total = total; } }"
 					.formatted(name, other);
+			}
+		},
+
+		FLUENT {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "public static class %s { %s %s }"
+					.formatted(name, fields("private ", properties), each(properties,
+							(each) -> "public %s() { return this.%s; }".formatted(each.declaration(), each.name())));
+			}
+		},
+
+		SETTERS {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "public static class %s { %s %s }".formatted(name, fields("private ", properties),
+						each(properties, (each) -> each.setter("void", "")));
+			}
+		},
+
+		GENERATED {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return BEAN.write(name, properties, other)
+					.replaceFirst("\\{",
+							"{ private final UUID key = UUID.randomUUID(); public UUID getKey() { return this.key; }");
+			}
+		},
+
+		UNSUPPORTED {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "public record %s(BitSet days) { }".formatted(name);
 			}
 		},
 

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec;
+package io.rpcnet.internal.check.payload;
 
 import java.io.InputStream;
 import java.lang.annotation.Retention;
@@ -11,32 +11,39 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.databind.EnumNamingStrategies;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.annotation.EnumNaming;
 import com.fasterxml.jackson.databind.annotation.JsonDeserialize;
 import com.fasterxml.jackson.databind.annotation.JsonNaming;
 import com.fasterxml.jackson.databind.annotation.JsonSerialize;
 import com.fasterxml.jackson.databind.ser.std.NullSerializer;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.StaticListableBeanFactory;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.OverridingClassLoader;
 
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.codec.RpcMapperCustomizer;
+import io.rpcnet.internal.check.ApplicationView;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.Finding.Severity;
+import io.rpcnet.internal.codec.ApplicationJacksonFactory;
+import io.rpcnet.internal.codec.MethodCodecs;
+import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.log.StartupWarnings;
-import io.rpcnet.lifecycle.WarningProperties;
+import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.JsonViews;
+import io.rpcnet.internal.contract.ListedErrors;
+import io.rpcnet.internal.log.StartupWarning;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for {@link Jackson2Annotations}. Eureka's client provides Jackson 2.
@@ -54,43 +61,61 @@ class Jackson2AnnotationsTests {
 			""")
 	void ignoredAnnotationIsReportedOnEachClasspath(String method, String use) throws ClassNotFoundException {
 		for (Class<?> contract : List.of(Accounts.class, withoutJackson2(Accounts.class))) {
-			assertThat(failure(contract, method)).hasMessageContainingAll("Jackson 3: " + use + ".",
-					"[ineffective-annotation:");
+			assertThat(findings(contract, method)).singleElement()
+				.matches((finding) -> finding.severity() == Severity.WARNING)
+				.extracting(Finding::message)
+				.asString()
+				.contains("Jackson 3: " + use + ".");
 		}
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "both", "shared" })
 	void annotationThatJackson3AppliesIsNotReported(String method) {
-		assertThat(failure(Accounts.class, method)).isNull();
+		assertThat(findings(Accounts.class, method)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "component, ERROR", "parameter, WARNING", "subtype, WARNING" })
+	void serializerThatMayMaskAValueOverHttpIsAnError(String method, Severity severity) {
+		assertThat(findings(Accounts.class, method, new ObjectMapper())).extracting(Finding::severity)
+			.contains(severity)
+			.size()
+			.isOne();
 	}
 
 	@Test
 	void mixInReplacesAnAnnotation() {
-		assertThat(failure(Accounts.class, "component", (builder) -> builder.addMixIn(Login.class, Masked.class)))
-			.isNull();
+		assertThat(findings(Accounts.class, "component",
+				(RpcMapperCustomizer) (builder) -> builder.addMixIn(Login.class, Masked.class)))
+			.isEmpty();
 	}
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void unreadableClassFileIsReported(CapturedOutput output) throws ClassNotFoundException {
-		assertThat(failure(new DamagedClassFiles().loadClass(Accounts.class.getName()), "shared")).isNull();
+		assertThat(findings(new DamagedClassFiles().loadClass(Accounts.class.getName()), "shared")).isEmpty();
 		assertThat(output).contains("Cannot read the class file of " + Shared.class.getName());
 	}
 
-	private static @Nullable Throwable failure(Class<?> contract, String name, RpcMapperCustomizer... customizers) {
-		StartupWarnings warnings = new StartupWarnings(new WarningProperties(List.of(), true));
-		StaticListableBeanFactory beans = new StaticListableBeanFactory();
-		beans.addBean(StartupWarnings.BEAN, warnings);
-		List.of(customizers).forEach((customizer) -> beans.addBean("customizer", customizer));
-		List<PayloadCodec> formats = warnings
-			.get(() -> PayloadCodecs.with(List.of(), ApplicationJacksonFactory.create(beans)));
-		Contract.of(contract)
-			.methods()
+	private static List<Finding> findings(Class<?> contract, String name, Object... beans) {
+		GenericApplicationContext context = new GenericApplicationContext();
+		context.refresh();
+		List.of(beans).forEach((bean) -> context.getBeanFactory().registerSingleton("own", bean));
+		PayloadChecks checks = new PayloadChecks(context.getBeanFactory(), (late) -> {
+		});
+		context.getBeanFactory().registerSingleton("checks", checks);
+		List<PayloadCodec> formats = PayloadCodecs.with(List.of(), ApplicationJacksonFactory.create(context));
+		for (ContractMethod method : Contract.of(contract).methods()) {
+			if (method.name().equals(name)) {
+				new MethodCodecs(method, formats);
+				new MethodCodecs(method, formats, ListedErrors.NONE, new JsonViews(method, contract));
+			}
+		}
+		return checks.check(new ApplicationView(context))
 			.stream()
-			.filter((method) -> method.name().equals(name))
-			.forEach((method) -> new MethodCodecs(method, formats));
-		return catchThrowable(warnings::verify);
+			.filter((finding) -> finding.id() == StartupWarning.INEFFECTIVE_ANNOTATION)
+			.toList();
 	}
 
 	private static Class<?> withoutJackson2(Class<?> type) throws ClassNotFoundException {

@@ -1,4 +1,4 @@
-package io.rpcnet.internal.codec;
+package io.rpcnet.internal.check.payload;
 
 import java.lang.reflect.Field;
 import java.util.List;

@@ -1,0 +1,185 @@
+package io.rpcnet.internal.check.payload;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.core.KotlinDetector;
+import org.springframework.util.PatternMatchUtils;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.codec.ApplicationJackson;
+import io.rpcnet.internal.codec.Payload;
+import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.codec.TypeInspector;
+import io.rpcnet.internal.codec.jackson.FileTypes;
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.lifecycle.Lazy;
+import io.rpcnet.internal.log.StartupWarning;
+
+/**
+ * Finds the values that an application hides or masks over HTTP but sends over RPC, and
+ * those that only RPC callers can set. It compares what both mappers have
+ * {@link ResolvedTypes resolved}, however they were configured. Not thread-safe.
+ */
+final class HiddenFields {
+
+	private static final Logger logger = LoggerFactory.getLogger(HiddenFields.class);
+
+	// A generic type can contain itself with new type arguments, without end
+	private static final int MAX_DEPTH = 32;
+
+	/** Spring and RpcNet have their own representations of these classes. */
+	private static final String[] MODELS = { "org.springframework.data.*", "org.springframework.http.*",
+			ResolvedTypes.OWN + "*" };
+
+	private static final String CHOICE = "Set 'rpcnet.serialization.apply-modules-and-views' to true to do the same in "
+			+ "RPC calls, where a caller that saves what it has loaded then saves the hidden or masked values. "
+			+ "Set it to false if RPC callers may read and set all values";
+
+	private static final Lazy<ObjectMapper> unconfigured = new Lazy<>(JsonMapper::new);
+
+	private final ObjectMapper rpc;
+
+	private final ObjectMapper http;
+
+	private final boolean appliesViews;
+
+	private final Set<List<?>> seen = new HashSet<>();
+
+	/** Prepare to check the payloads of the application that has the given one. */
+	HiddenFields(Payload any) {
+		ApplicationJackson application = any.application();
+		ObjectMapper bean = application.httpMapper();
+		this.rpc = any.mapper().get();
+		this.http = (bean != null) ? bean : application.withModuleBeans(this.rpc);
+		this.appliesViews = application.appliesViews();
+	}
+
+	List<Finding> check(Payload payload) {
+		if (PayloadCodecs.isMessage(payload.type()) || (payload.client() && !payload.sent())) {
+			return List.of();
+		}
+		Comparison comparison = new Comparison(payload);
+		comparison.compare(this.rpc.constructType(payload.type()), null, null, 0);
+		return comparison.findings;
+	}
+
+	private final class Comparison {
+
+		private final Payload payload;
+
+		private final ResolvedTypes overRpc;
+
+		private final ResolvedTypes overHttp;
+
+		private final List<Finding> findings = new ArrayList<>();
+
+		private Comparison(Payload payload) {
+			this.payload = payload;
+			this.overRpc = new ResolvedTypes(HiddenFields.this.rpc, payload.sent(),
+					HiddenFields.this.appliesViews ? payload.view() : null);
+			this.overHttp = new ResolvedTypes(HiddenFields.this.http, payload.sent(), payload.view());
+		}
+
+		private void compare(JavaType declared, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp,
+				int depth) {
+			if (depth > MAX_DEPTH || !HiddenFields.this.seen.add(Arrays.asList(declared, this.payload.view(),
+					this.payload.sent(), (inRpc != null) ? inRpc.getMember() : null))) {
+				return;
+			}
+			JavaType type = DeclaredType.innermost(declared);
+			Class<?> raw = type.getRawClass();
+			try {
+				if (FileTypes.isFile(raw) || PatternMatchUtils.simpleMatch(MODELS, raw.getName())) {
+					compareTypeArguments(type, depth);
+				}
+				else if (inRpc == null && isConverted(declared, null, null)) {
+					report(raw, "values");
+				}
+				else if (raw.isPrimitive() || Libraries.contain(raw)) {
+					compareTypeArguments(type, depth);
+				}
+				else {
+					compareProperties(type, inRpc, inHttp, depth);
+				}
+			}
+			catch (RuntimeException | LinkageError ex) {
+				// One of the mappers cannot handle the type at all
+				logger.debug("Cannot compare the fields of {}", type, ex);
+			}
+		}
+
+		private void compareTypeArguments(JavaType type, int depth) {
+			type.getBindings().getTypeParameters().forEach((content) -> compare(content, null, null, depth + 1));
+		}
+
+		private void compareProperties(JavaType type, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp,
+				int depth) {
+			Map<String, BeanProperty> shown = this.overHttp.properties(type, inHttp);
+			List<String> hidden = new ArrayList<>();
+			this.overRpc.properties(type, inRpc).forEach((name, property) -> {
+				BeanProperty other = shown.get(name);
+				if ((other != null) ? isConverted(property.getType(), property, other) : isStandard(type, name)) {
+					hidden.add(property.getName());
+				}
+				else if (other != null && !this.overRpc.isAnnotatedWithHandler(property)) {
+					compare(property.getType(), property, other, depth + 1);
+				}
+			});
+			if (!hidden.isEmpty()) {
+				report(type.getRawClass(), "the fields " + hidden);
+			}
+			TypeInspector.subtypes(HiddenFields.this.rpc, type)
+				.filter((subtype) -> !subtype.equals(type))
+				.forEach((subtype) -> compare(subtype, inRpc, inHttp, depth + 1));
+		}
+
+		private boolean isConverted(JavaType type, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp) {
+			if (PatternMatchUtils.simpleMatch(MODELS, type.getRawClass().getName()) && inHttp != null
+					&& !this.overHttp.isAnnotatedWithHandler(inHttp)) {
+				return false;
+			}
+			try {
+				List<Object> conversions = this.overHttp.conversions(type, inHttp);
+				return !conversions.isEmpty() && !this.overRpc.conversions(type, inRpc).containsAll(conversions);
+			}
+			catch (RuntimeException ex) {
+				// The other properties must still be compared
+				logger.debug("Cannot compare the values of {}", type, ex);
+				return false;
+			}
+		}
+
+		// RpcNet finds more properties than Jackson does by default
+		private boolean isStandard(JavaType type, String property) {
+			return KotlinDetector.isKotlinType(type.getRawClass())
+					|| new ResolvedTypes(unconfigured.get(), this.payload.sent(), null).properties(type, null)
+						.containsKey(property);
+		}
+
+		private void report(Class<?> type, String content) {
+			if (HiddenFields.this.seen.add(List.of(type, content, this.payload.sent()))) {
+				String format = this.payload.sent()
+						? "Calls to '%s' include %s of %s, which the application hides or replaces over HTTP. %s"
+						: "Callers of '%s' can set %s of %s, which the application ignores or converts over HTTP. %s";
+				this.findings.add(Finding.error(StartupWarning.HIDDEN_FIELD, type.getName(),
+						format.formatted(this.payload.route(), content, type.getName(), HiddenFields.this.appliesViews
+								? "Configure RpcNet's mapper in the same way with an RpcMapperCustomizer" : CHOICE)));
+			}
+		}
+
+	}
+
+}

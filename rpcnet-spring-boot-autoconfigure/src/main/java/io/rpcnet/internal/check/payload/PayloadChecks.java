@@ -1,0 +1,195 @@
+package io.rpcnet.internal.check.payload;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.internal.check.ApplicationView;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.Finding.Severity;
+import io.rpcnet.internal.check.StartupCheck;
+import io.rpcnet.internal.codec.Payload;
+import io.rpcnet.internal.codec.PayloadListener;
+import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.internal.settings.OptionalBeans;
+import io.rpcnet.internal.thread.RpcThreads;
+
+/**
+ * Checks the types that the formats of services and clients report. Thread-safe.
+ * <p>
+ * Most of the time goes into loading Jackson and inspecting classes, which needs no bean.
+ * Another thread does that while the application creates its remaining beans. Only the
+ * comparison with the application's mapper waits for them. A client that is created after
+ * startup is checked at once.
+ */
+public final class PayloadChecks implements StartupCheck, PayloadListener {
+
+	private static final String JACKSON_2 = "com.fasterxml.jackson.databind.ObjectMapper";
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final StartupWarnings warnings;
+
+	private final Consumer<List<Finding>> late;
+
+	private final Queue<Payload> waiting = new ConcurrentLinkedQueue<>();
+
+	private final AtomicBoolean inspecting = new AtomicBoolean();
+
+	private final List<Payload> inspected = new ArrayList<>();
+
+	private final Set<Finding> findings = new LinkedHashSet<>();
+
+	private volatile @Nullable Mappers mappers;
+
+	private volatile boolean started;
+
+	private @Nullable LostContent lostContent;
+
+	private @Nullable HiddenFields hiddenFields;
+
+	private @Nullable Jackson2Annotations jackson2;
+
+	/**
+	 * Create the checks of an application.
+	 * @param late receives the findings after startup, and throws to reject a client
+	 */
+	public PayloadChecks(ConfigurableListableBeanFactory beans, Consumer<List<Finding>> late) {
+		this.beans = beans;
+		this.warnings = StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class));
+		this.late = late;
+	}
+
+	@Override
+	public void declared(Payload payload) {
+		boolean slow = needsJackson(payload);
+		this.waiting.add(payload);
+		if (this.started) {
+			checkLate();
+		}
+		else if (slow && this.inspecting.compareAndSet(false, true)) {
+			RpcThreads.ofStartingApplication().named("rpcnet-payload-checks").newThread(() -> {
+				inspectWaiting();
+				this.inspecting.set(false);
+			}).start();
+		}
+	}
+
+	@Override
+	public List<Finding> check(ApplicationView application) {
+		this.started = true;
+		return checkWaiting();
+	}
+
+	private void checkLate() {
+		try {
+			this.late.accept(checkWaiting());
+		}
+		catch (RuntimeException ex) {
+			forgetTypes();
+			throw ex;
+		}
+	}
+
+	// Each type is reported once, but the next attempt to create the client must also
+	// fail
+	private synchronized void forgetTypes() {
+		this.lostContent = null;
+		this.hiddenFields = null;
+		this.jackson2 = null;
+	}
+
+	private synchronized void inspectWaiting() {
+		for (Payload payload = this.waiting.poll(); payload != null; payload = this.waiting.poll()) {
+			this.inspected.add(payload);
+			if (this.jackson2 == null) {
+				this.jackson2 = new Jackson2Annotations(mappers().jackson2());
+			}
+			this.findings.addAll(this.jackson2.check(payload));
+			if (needsJackson(payload)) {
+				if (this.lostContent == null) {
+					this.lostContent = new LostContent(payload.mapper().get());
+				}
+				this.findings.addAll(this.lostContent.check(payload));
+			}
+		}
+	}
+
+	private synchronized List<Finding> checkWaiting() {
+		inspectWaiting();
+		for (Payload payload : this.inspected) {
+			if (isCompared(payload)) {
+				if (this.hiddenFields == null) {
+					this.hiddenFields = new HiddenFields(payload);
+				}
+				this.findings.addAll(this.hiddenFields.check(payload));
+			}
+		}
+		// A loss that is an error for one side of a call is a warning for the other
+		List<Finding> found = new ArrayList<>(this.findings);
+		found.removeIf((each) -> each.severity() == Severity.WARNING
+				&& this.findings.contains(Finding.error(each.id(), each.subject(), each.message())));
+		this.inspected.clear();
+		this.findings.clear();
+		return found;
+	}
+
+	@Override
+	public @Nullable String objection(Payload payload) {
+		if (!this.started) {
+			this.waiting.add(payload);
+			return null;
+		}
+		// New instances, because an event loop must not wait for another check
+		List<Finding> hidden = isCompared(payload) ? new HiddenFields(payload).check(payload) : List.of();
+		List<Finding> ignored = mappers().jackson2() ? new Jackson2Annotations(true).check(payload) : List.of();
+		return Stream.concat(hidden.stream(), ignored.stream())
+			.filter((each) -> each.severity() == Severity.ERROR && !this.warnings.ignores(each.id(), each.subject()))
+			.map(Finding::message)
+			.findFirst()
+			.orElse(null);
+	}
+
+	private boolean needsJackson(Payload payload) {
+		return isCompared(payload) || !payload.plain();
+	}
+
+	private boolean isCompared(Payload payload) {
+		return (mappers().configured() || payload.view() != null) && !payload.application().isOptedOut();
+	}
+
+	// The first payload asks for this before it starts the other thread
+	private Mappers mappers() {
+		Mappers known = this.mappers;
+		if (known == null) {
+			known = new Mappers(has(JsonMapper.class.getName(), JacksonModule.class.getName()), has(JACKSON_2));
+			this.mappers = known;
+		}
+		return known;
+	}
+
+	private boolean has(String... types) {
+		return OptionalBeans.findName(this.beans, List.of(types)) != null;
+	}
+
+	/**
+	 * The beans that may hide values over HTTP.
+	 *
+	 * @param configured whether there is a mapper or a module of Jackson 3
+	 * @param jackson2 whether there is a mapper of Jackson 2
+	 */
+	private record Mappers(boolean configured, boolean jackson2) {
+	}
+
+}

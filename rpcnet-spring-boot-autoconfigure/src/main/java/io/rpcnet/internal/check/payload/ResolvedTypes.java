@@ -1,0 +1,218 @@
+package io.rpcnet.internal.check.payload;
+
+import java.time.ZoneId;
+import java.time.temporal.TemporalAccessor;
+import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Date;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonIdentityReference;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.AnnotationIntrospector;
+import tools.jackson.databind.BeanProperty;
+import tools.jackson.databind.DeserializationContext;
+import tools.jackson.databind.JavaType;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.deser.SettableBeanProperty;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.ser.BeanPropertyWriter;
+import tools.jackson.databind.ser.std.NullSerializer;
+
+import io.rpcnet.internal.codec.jackson.PayloadModule;
+import io.rpcnet.internal.codec.jackson.support.DeclaredType;
+import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.Libraries;
+
+/**
+ * Tells how a mapper writes or reads types, after it has applied all its configuration.
+ *
+ * @param mapper the mapper
+ * @param writing whether to look at serializers rather than at deserializers
+ * @param view the active JSON view, or null
+ */
+record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> view) {
+
+	/** The package of RpcNet's own serializers. */
+	static final String OWN = PayloadModule.class.getPackageName() + ".";
+
+	/** What applies to all values of one of these types is a format, not a mask. */
+	private static final List<Class<?>> FORMATTED = List.of(Number.class, Boolean.class, Enum.class, UUID.class,
+			Date.class, Calendar.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class);
+
+	/**
+	 * Return the properties of a class, by a name that does not depend on the mapper.
+	 * @param place the property that contains the object, or null
+	 */
+	Map<String, BeanProperty> properties(JavaType type, @Nullable BeanProperty place) {
+		return this.writing ? written(type, place) : read(type, place);
+	}
+
+	private Map<String, BeanProperty> written(JavaType type, @Nullable BeanProperty place) {
+		JavaType shown = type;
+		// An annotation can limit an object to the properties of a supertype
+		if (place instanceof BeanPropertyWriter writer && writer.getSerializationType() != null
+				&& !writer.getSerializationType().equals(writer.getType())) {
+			shown = DeclaredType.innermost(writer.getSerializationType());
+		}
+		Map<String, BeanProperty> found = new TreeMap<>();
+		JacksonInternals.serializationContext(this.mapper)
+			.findContentValueSerializer(shown, place)
+			.properties()
+			.forEachRemaining((property) -> {
+				if (!(property instanceof BeanPropertyWriter writer) || isInView(writer.getViews())) {
+					found.put(key(property), property);
+				}
+			});
+		return found;
+	}
+
+	// Mappers may differ in their naming strategy, and in using a field or its getter
+	private static String key(BeanProperty property) {
+		String member = (property.getMember() != null) ? property.getMember().getName() : property.getName();
+		return member.replaceFirst("^(get|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
+	}
+
+	private boolean isInView(Class<?> @Nullable [] views) {
+		Class<?> active = this.view;
+		return active == null
+				|| ((views == null || views.length == 0) ? this.mapper.isEnabled(MapperFeature.DEFAULT_VIEW_INCLUSION)
+						: Stream.of(views).anyMatch((each) -> each.isAssignableFrom(active)));
+	}
+
+	private Map<String, BeanProperty> read(JavaType type, @Nullable BeanProperty place) {
+		Map<String, BeanProperty> found = new TreeMap<>();
+		DeserializationContext context = JacksonInternals.deserializationContext(this.mapper);
+		ValueDeserializer<?> reader = context.findContextualValueDeserializer(type, place);
+		while (reader.getDelegatee() != null) {
+			reader = reader.getDelegatee();
+		}
+		if (reader instanceof BeanDeserializerBase bean) {
+			for (BeanPropertyDefinition declared : context.introspectBeanDescription(type).findProperties()) {
+				SettableBeanProperty property = bean.findProperty(declared.getFullName());
+				if (property != null && !property.isIgnorable()
+						&& (this.view == null || property.visibleInView(this.view))) {
+					found.put(declared.getInternalName(), property);
+				}
+			}
+		}
+		return found;
+	}
+
+	/**
+	 * Return whether an annotation gives a property its own serializer or deserializer.
+	 */
+	boolean isAnnotatedWithHandler(BeanProperty property) {
+		MapperConfig<?> config = config();
+		AnnotatedMember member = property.getMember();
+		return member != null && (this.writing ? config.getAnnotationIntrospector().findSerializer(config, member)
+				: config.getAnnotationIntrospector().findDeserializer(config, member)) != null;
+	}
+
+	/**
+	 * Return what may hide or change the values of a place: the application's classes
+	 * that handle them or their elements, and the rules that omit a part of them.
+	 * @param place the property, or null for a whole payload
+	 */
+	List<Object> conversions(JavaType type, @Nullable BeanProperty place) {
+		List<@Nullable Object> found = new ArrayList<>();
+		if (place != null) {
+			found.add(place.getClass());
+			addAnnotated(place, found);
+		}
+		for (JavaType level = type; level != null; level = level.getContentType()) {
+			found.addAll(handlers(level, place, level == type));
+			if (this.writing) {
+				MapperConfig<?> config = config();
+				found.add(config.getAnnotationIntrospector()
+					.findFilterId(config, config.classIntrospectorInstance().introspectClassAnnotations(level)));
+			}
+		}
+		JavaType innermost = DeclaredType.innermost(type);
+		Class<?> value = ClassUtils.resolvePrimitiveIfNecessary(innermost.getRawClass());
+		if (FORMATTED.stream().anyMatch((each) -> each.isAssignableFrom(value))) {
+			found.removeAll(handlers(innermost, null, false));
+		}
+		return found.stream()
+			.filter(Objects::nonNull)
+			.<Object>map(Objects::requireNonNull)
+			.filter(ResolvedTypes::mayHide)
+			.toList();
+	}
+
+	static boolean mayHide(Object conversion) {
+		return !(conversion instanceof Class<?> type) || type == NullSerializer.class
+				|| !(Libraries.contain(type) || type.getName().startsWith(OWN));
+	}
+
+	private void addAnnotated(BeanProperty place, List<@Nullable Object> found) {
+		MapperConfig<?> config = config();
+		AnnotationIntrospector annotations = config.getAnnotationIntrospector();
+		AnnotatedMember member = place.getMember();
+		if (member == null) {
+			return;
+		}
+		List<@Nullable Object> handlers = this.writing
+				? Arrays.asList(annotations.findSerializationConverter(config, member),
+						annotations.findSerializationContentConverter(config, member),
+						annotations.findContentSerializer(config, member),
+						annotations.findKeySerializer(config, member))
+				: Arrays.asList(annotations.findDeserializationConverter(config, member),
+						annotations.findDeserializationContentConverter(config, member),
+						annotations.findContentDeserializer(config, member),
+						annotations.findKeyDeserializer(config, member));
+		handlers.forEach((each) -> found.add((each == null || each instanceof Class) ? each : each.getClass()));
+		found.add(annotations.findFilterId(config, member));
+		found.add(member.getAnnotation(JsonIdentityReference.class));
+		if (place.getType().isMapLikeType()) {
+			found.addAll(annotations.findPropertyIgnoralByName(config, member).getIgnored());
+			found.add(annotations.findPropertyInclusionByName(config, member).getIncluded());
+		}
+	}
+
+	/**
+	 * Return the classes of a serializer or deserializer and of those that it wraps.
+	 * @param whole whether the type is that of the place, not of its elements
+	 */
+	List<Class<?>> handlers(JavaType type, @Nullable BeanProperty place, boolean whole) {
+		List<Class<?>> found = new ArrayList<>();
+		if (this.writing) {
+			SerializationContext context = JacksonInternals.serializationContext(this.mapper);
+			ValueSerializer<?> writer = (whole && place instanceof BeanPropertyWriter own && own.hasSerializer())
+					? own.getSerializer() : context.findContentValueSerializer(type, place);
+			for (; writer != null; writer = writer.getDelegatee()) {
+				found.add(writer.getClass());
+			}
+		}
+		else {
+			ValueDeserializer<?> reader = (whole && place instanceof SettableBeanProperty own)
+					? own.getValueDeserializer()
+					: JacksonInternals.deserializationContext(this.mapper).findContextualValueDeserializer(type, place);
+			for (; reader != null; reader = reader.getDelegatee()) {
+				found.add(reader.getClass());
+			}
+		}
+		return found;
+	}
+
+	private MapperConfig<?> config() {
+		return this.writing ? this.mapper.serializationConfig() : this.mapper.deserializationConfig();
+	}
+
+}
