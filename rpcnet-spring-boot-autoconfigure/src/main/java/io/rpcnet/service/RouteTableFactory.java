@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.cache.interceptor.CacheAspectSupport;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.scheduler.Scheduler;
 
@@ -16,7 +15,6 @@ import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.export.CallerCacheKeys;
 import io.rpcnet.internal.export.CatalogService;
 import io.rpcnet.internal.export.HealthService;
 import io.rpcnet.internal.export.NonServiceBeans;
@@ -70,21 +68,12 @@ record RouteTableFactory(ConfigurableApplicationContext application, ObjectProvi
 				PayloadCodecs.with(codecs.orderedStream().toList(), ApplicationJacksonFactory.create(beans)),
 				ListedErrorsReader.read(this.application.getEnvironment(), beans.getBeanClassLoader()), handlers,
 				this.monitor.get());
-		checkCacheKeys(routes, beans);
 		addBuiltInServices(routes, beans);
 		this.rules.ifAvailable(routes::protect);
 		new ArgumentChecksFactory(beans).install(routes, properties);
 		configureHandlers(routes, properties, HandlerSchedulers.isVirtual(handlers));
 		this.application.addApplicationListener(new FormatPreparation(routes));
 		return routes;
-	}
-
-	private static void checkCacheKeys(RouteTable routes, BeanFactory beans) {
-		for (CacheAspectSupport caching : beans.getBeanProvider(CacheAspectSupport.class)) {
-			routes.contracts()
-				.forEach(
-						(contract) -> CallerCacheKeys.check(contract.methods(), routes.serviceType(contract), caching));
-		}
 	}
 
 	private void configureHandlers(RouteTable routes, HandlerProperties properties, boolean virtual) {

@@ -59,9 +59,9 @@ class ArchitectureTests {
 	 * lowest. Each uses only packages of lower layers.
 	 */
 	private static final List<Set<String>> LAYERS = List.of(
-			Set.of("check.migration", "check.payload", "check.security", "check.service"), Set.of("check"), Set.of("condition"),
-			Set.of("injection", "http.adapter"), Set.of("http"), Set.of("http.openapi"), Set.of("http.catalog"),
-			Set.of("proxy", "web", "page"), Set.of("operations.endpoint"), Set.of("operations"),
+			Set.of("check.migration", "check.payload", "check.security", "check.service"), Set.of("check"),
+			Set.of("condition"), Set.of("injection", "http.adapter"), Set.of("http"), Set.of("http.openapi"),
+			Set.of("http.catalog"), Set.of("proxy", "web", "page"), Set.of("operations.endpoint"), Set.of("operations"),
 			Set.of("operations.view"), Set.of("operations.lifecycle", "wiring"), Set.of("forward"), Set.of("policy"),
 			Set.of("client", "server", "cloud"), Set.of("server.route", "client.result", "client.settings"),
 			Set.of("server.limit", "server.pool"), Set.of("balancer", "export", "observability"),

@@ -32,7 +32,6 @@ import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientMethod;
-import io.rpcnet.internal.export.CallerCacheKeys;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
@@ -121,9 +120,8 @@ final class ClientCacheAdvice implements MethodInterceptor {
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
 		return new CachedMethod(called.stream().flatMap((each) -> Stream.ofNullable(this.client.find(each))).toList(),
 				caching, (adapter != null && adapter.getDescriptor().isDeferred()) ? adapter : null,
-				!CallerCacheKeys.operations(method, this.type, this.shared)
-					.allMatch(CacheEvictOperation.class::isInstance),
-				CallerCacheKeys.usesDefaultKey(method, this.type, this.shared));
+				!CacheOperations.of(method, this.type, this.shared).allMatch(CacheEvictOperation.class::isInstance),
+				CacheOperations.usesDefaultKey(method, this.type, this.shared));
 	}
 
 	private Stream<LongSupplier> fallbackCount(Method method) {

@@ -21,7 +21,6 @@ import org.springframework.cache.interceptor.CacheOperationInvoker.ThrowableWrap
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheableOperation;
 
-import io.rpcnet.internal.export.CallerCacheKeys;
 import io.rpcnet.internal.log.Causes;
 
 /**
@@ -45,7 +44,7 @@ final class ClientCacheAspect extends CacheAspectSupport implements MethodInterc
 		setCacheResolver((context) -> Objects.requireNonNull(shared.getCacheResolver()).resolveCaches(context));
 		// Like any other bean, a client does not cache until the cache manager is known
 		setCacheOperationSource((method, type) -> (shared.getCacheResolver() == null) ? List.of()
-				: CallerCacheKeys.operations(method, type, shared)
+				: CacheOperations.of(method, type, shared)
 					.filter((operation) -> fallbacks != null || !(operation instanceof CacheableOperation))
 					.toList());
 		setBeanFactory(beans);

@@ -57,8 +57,8 @@ class ControllerRulesTests {
 	private static final NodesExtension nodes = NodesExtension.withGossip()
 		.webServer()
 		.properties("rpcnet.client.wait-for-worker=60s", "rpcnet.client.timeout=60s",
-				"rpcnet.http.contracts=shop.Orders",
-				"rpcnet.http.anonymous=shop.Orders", "rpcnet.warnings.ignore=ignored-constraint");
+				"rpcnet.http.contracts=shop.Orders", "rpcnet.http.anonymous=shop.Orders",
+				"rpcnet.warnings.ignore=ignored-constraint");
 
 	private static ConfigurableApplicationContext node;
 

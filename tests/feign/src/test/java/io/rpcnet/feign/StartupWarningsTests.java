@@ -50,8 +50,8 @@ class StartupWarningsTests {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a",
 				"--rpcnet.warnings.ignore=lost-property:com.*.Page", "--spring.servlet.multipart.max-file-size=1MB"))
 			.satisfies((failure) -> assertThat(ids(failure.getMessage())).containsExactlyInAnyOrder("plaintext",
-					"unknown-property:rpcnet.node.lable",
-					"multipart-limit:shop.Customers", "caller-chosen-parameter:shop.Customers"));
+					"unknown-property:rpcnet.node.lable", "multipart-limit:shop.Customers",
+					"caller-chosen-parameter:shop.Customers"));
 	}
 
 	@Test

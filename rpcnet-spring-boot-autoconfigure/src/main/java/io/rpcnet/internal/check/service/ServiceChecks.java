@@ -28,7 +28,7 @@ public final class ServiceChecks implements StartupCheck {
 		}
 		if (!application.contracts().isEmpty()) {
 			checks.addAll(List.of(new ContractDeclarations(), new RetryableContracts(), new UnannotatedExceptions(),
-					new LeakingResults(), new IgnoredConstraints()));
+					new LeakingResults(), new IgnoredConstraints(), new CallerCacheKeys()));
 			if (ClassUtils.isPresent("org.springframework.transaction.interceptor.TransactionAttributeSource", null)) {
 				checks.add(new CommittedErrors());
 			}

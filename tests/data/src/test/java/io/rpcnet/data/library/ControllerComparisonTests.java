@@ -194,7 +194,8 @@ class ControllerComparisonTests {
 			.withStackTraceContaining("the fields [supplier] of")
 			.withStackTraceContaining("summaries' include the fields [id, supplier, topics] of");
 		try (ConfigurableApplicationContext plain = nodes.start(LibraryApplication.class,
-				"--rpcnet.serialization.apply-modules-and-views=false", "--rpcnet.server.handlers.open-entity-manager=false")) {
+				"--rpcnet.serialization.apply-modules-and-views=false",
+				"--rpcnet.server.handlers.open-entity-manager=false")) {
 			// Without an entity manager over RSocket, /rpc has none either
 			assertThat(post(plain, RPC + "rename", "{'id':1,'title':'Lost'}").statusCode()).isEqualTo(204);
 			assertThat(plain.getBean(Books.class).findById(1L)).map(Book::getTitle).hasValue("Assam");
