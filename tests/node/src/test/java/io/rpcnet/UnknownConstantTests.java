@@ -158,7 +158,7 @@ class UnknownConstantTests {
 
 		private final Old state;
 
-		public OldException(Old state) {
+		OldException(Old state) {
 			this.state = state;
 		}
 
@@ -173,7 +173,7 @@ class UnknownConstantTests {
 
 		private final New state;
 
-		public NewException(New state) {
+		NewException(New state) {
 			this.state = state;
 		}
 

@@ -30,8 +30,7 @@ class AllocationBudgetTests {
 
 	// Escape analysis in C2 depends on the order in which methods happen to be compiled
 	private static final List<String> OPTIONS = List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
-			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
-			"--enable-native-access=ALL-UNNAMED",
+			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "--enable-native-access=ALL-UNNAMED",
 			// The first call waits for the connection, which is slow on a busy machine
 			"-Drpcnet.client.timeout=30s");
 

@@ -106,7 +106,7 @@ class CallerSignatureTests {
 	}
 
 	@Controller
-	static class Teller {
+	public static class Teller {
 
 		public void pay(String from, String to) {
 		}

@@ -23,6 +23,7 @@ import tools.jackson.databind.ValueSerializer;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.introspect.AnnotatedMember;
+import tools.jackson.databind.ser.AnyGetterWriter;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.PropertyWriter;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
@@ -37,6 +38,7 @@ import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.Projections;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.StartupWarning;
 
 /**
@@ -197,6 +199,8 @@ final class LostContent {
 		}
 		ResolvedTypes resolved = new ResolvedTypes(this.mapper, true, null);
 		arriving.removeIf(resolved::isAnnotatedWithHandler);
+		// EntityModel has such a map, whose types the application cannot change
+		arriving.removeIf((property) -> property instanceof AnyGetterWriter && Contract.isOfFramework(raw));
 		arriving.forEach((property) -> content.add(property.getType()));
 	}
 
