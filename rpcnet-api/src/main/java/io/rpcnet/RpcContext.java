@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.ServiceLoader;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
@@ -539,9 +538,19 @@ public final class RpcContext {
 	/** Loads the runtime when a context first needs it. */
 	private static final class Runtime {
 
-		static final ThreadCallers CALLERS = ServiceLoader.load(ThreadCallers.class, RpcContext.class.getClassLoader())
-			.findFirst()
-			.orElseThrow(() -> new IllegalStateException("RpcContext needs the dependency rpcnet-spring-boot-starter"));
+		static final ThreadCallers CALLERS = load();
+
+		// Not with a ServiceLoader, which would read files on an event loop
+		private static ThreadCallers load() {
+			try {
+				return (ThreadCallers) Class.forName("io.rpcnet.internal.context.ThreadCaller")
+					.getConstructor()
+					.newInstance();
+			}
+			catch (ReflectiveOperationException ex) {
+				throw new IllegalStateException("RpcContext needs the dependency rpcnet-spring-boot-starter", ex);
+			}
+		}
 
 	}
 

@@ -1,8 +1,8 @@
 package io.rpcnet;
 
 /**
- * Reads and sets the caller of a thread for {@link RpcContext}. The runtime registers its
- * implementation as a service. Not for applications.
+ * Reads and sets the caller of a thread for {@link RpcContext}. The runtime implements
+ * it. Not for applications.
  *
  * @since 0.1.0
  */

@@ -20,8 +20,8 @@ import io.rpcnet.ThreadMark;
 import io.rpcnet.internal.context.SharedResults.Role;
 
 /**
- * The caller of the current thread, and whether the running code may use it. Registered
- * as a service for {@link RpcContext}.
+ * The caller of the current thread, and whether the running code may use it.
+ * {@link RpcContext} loads this class by its name.
  */
 public final class ThreadCaller implements ThreadCallers {
 
