@@ -76,9 +76,9 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		if (listener != null && !PayloadCodecs.isRaw(type)
 				&& !(type instanceof Class<?> raw && CborScalars.of(raw) != null)) {
 			// Jackson has been loaded if any type so far was not plain
-			listener
-				.declared(new Payload(route, type, view, client, sent, this.knowsPlainTypes && !this.jackson.isMade(),
-						this.application, () -> this.jackson.get().mapper()));
+			listener.declared(
+					new Payload(route, type, null, view, client, sent, this.knowsPlainTypes && !this.jackson.isMade(),
+							this.application, () -> this.jackson.get().mapper()));
 		}
 	}
 

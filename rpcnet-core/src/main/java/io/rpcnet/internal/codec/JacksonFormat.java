@@ -61,8 +61,10 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 			return writer;
 		}
 		Class<?> view = this.names.result() ? this.names.view(0) : null;
-		return UndeclaredClasses.guard(writer, (type) -> listener.objection(new Payload(this.names.route(), type, view,
-				this.names.client(), true, false, this.application, () -> this.mapper)));
+		return UndeclaredClasses.guard(writer,
+				(type, actual) -> listener
+					.objection(new Payload(this.names.route(), type, (actual != type) ? actual : null, view,
+							this.names.client(), true, false, this.application, () -> this.mapper)));
 	}
 
 	/** Return the reader of the value with an index in the payload. */

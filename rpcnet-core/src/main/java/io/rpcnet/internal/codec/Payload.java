@@ -11,6 +11,8 @@ import tools.jackson.databind.ObjectMapper;
  *
  * @param route the route of the method, or {@code *} for the details of any error
  * @param type the type
+ * @param subclass the class of an object that is written with the properties of the type,
+ * or null
  * @param view the JSON view that the handler declares for it, or null
  * @param client whether this side calls the method
  * @param sent whether this side writes the value, rather than reads it
@@ -19,7 +21,7 @@ import tools.jackson.databind.ObjectMapper;
  * @param application the application's configuration
  * @param mapper returns RpcNet's mapper, which loads Jackson if the type is plain
  */
-public record Payload(String route, Type type, @Nullable Class<?> view, boolean client, boolean sent, boolean plain,
-		ApplicationJackson application, Supplier<ObjectMapper> mapper) {
+public record Payload(String route, Type type, @Nullable Class<?> subclass, @Nullable Class<?> view, boolean client,
+		boolean sent, boolean plain, ApplicationJackson application, Supplier<ObjectMapper> mapper) {
 
 }

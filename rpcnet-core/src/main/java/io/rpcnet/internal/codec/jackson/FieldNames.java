@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
@@ -15,7 +16,8 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AccessorNamingStrategy;
 import tools.jackson.databind.introspect.AnnotatedClass;
-import tools.jackson.databind.introspect.AnnotatedParameter;
+import tools.jackson.databind.introspect.AnnotatedField;
+import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
 
@@ -76,13 +78,13 @@ public final class FieldNames extends DefaultAccessorNamingStrategy.Provider {
 	}
 
 	/**
-	 * Return the property that a parameter of a constructor sets. An editor lets the
-	 * constructor call a flag {@code isOpen}, as the field and the getter, but Jackson
-	 * calls the property {@code open}.
+	 * Return the property of a field or of a constructor's parameter. Editors and Lombok
+	 * call a flag {@code isOpen} there and in its getter, but Jackson calls the property
+	 * {@code open}.
 	 */
-	static String ofParameter(AnnotatedParameter parameter, String name) {
-		Class<?> type = parameter.getDeclaringClass();
-		boolean flag = parameter.getRawType() == boolean.class && name.matches("is\\p{Lu}.*") && !type.isRecord()
+	static String ofMember(AnnotatedMember member, String name) {
+		Class<?> type = member.getDeclaringClass();
+		boolean flag = member.getRawType() == boolean.class && name.matches("is\\p{Lu}.*") && !type.isRecord()
 				&& !KotlinDetector.isKotlinType(type);
 		return (flag && ClassUtils.hasMethod(type, name) && !ClassUtils.hasMethod(type, "getI" + name.substring(1)))
 				? StringUtils.uncapitalize(name.substring(2)) : name;
@@ -93,6 +95,14 @@ public final class FieldNames extends DefaultAccessorNamingStrategy.Provider {
 		private Strategy(MapperConfig<?> config, AnnotatedClass type, FieldNames names) {
 			super(config, type, names._setterPrefix, names._getterPrefix, names._isGetterPrefix,
 					names._baseNameValidator);
+		}
+
+		// Other fields are properties of their own, under their whole name
+		@Override
+		public String modifyFieldName(AnnotatedField field, String name) {
+			boolean hidden = !field.isPublic() && isContent(field.getAnnotated()) && field.annotations()
+				.noneMatch((each) -> each.annotationType().isAnnotationPresent(JacksonAnnotation.class));
+			return hidden ? ofMember(field, name) : name;
 		}
 
 		@Override

@@ -62,8 +62,8 @@ final class SealedTypeIntrospector extends JacksonAnnotationIntrospector {
 	@Override
 	public @Nullable String findImplicitPropertyName(MapperConfig<?> config, AnnotatedMember member) {
 		String name = super.findImplicitPropertyName(config, member);
-		return (name != null && member instanceof AnnotatedParameter parameter)
-				? FieldNames.ofParameter(parameter, name) : name;
+		return (name != null && member instanceof AnnotatedParameter parameter) ? FieldNames.ofMember(parameter, name)
+				: name;
 	}
 
 	@Override

@@ -1,9 +1,10 @@
 package io.rpcnet.internal.codec.jackson;
 
+import java.lang.reflect.Modifier;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JsonGenerator;
@@ -24,7 +25,8 @@ import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
 /**
  * Lets a writer reject the classes that no contract shows: those of untyped values, and
  * subclasses. All writers of a mapper share its serializers, but differ in their view. So
- * each such object costs a lookup, and an object of its declared class costs nothing.
+ * each such object costs a lookup, and an object of its declared class at most a
+ * comparison.
  */
 public final class UndeclaredClasses extends ValueSerializerModifier {
 
@@ -32,9 +34,8 @@ public final class UndeclaredClasses extends ValueSerializerModifier {
 
 	/**
 	 * Return a writer that asks once for each class.
-	 * @param objection returns why the values of a class must not be written, or null
 	 */
-	public static ObjectWriter guard(ObjectWriter writer, Function<Class<?>, @Nullable String> objection) {
+	public static ObjectWriter guard(ObjectWriter writer, Objection objection) {
 		return writer.withAttribute(Verdicts.class, new Verdicts(objection, new ConcurrentHashMap<>()));
 	}
 
@@ -43,16 +44,29 @@ public final class UndeclaredClasses extends ValueSerializerModifier {
 			ValueSerializer<?> serializer) {
 		Class<?> type = description.getBeanClass();
 		boolean harmless = type.isPrimitive() || Enum.class.isAssignableFrom(type) || Libraries.contain(type);
-		return harmless ? serializer : new Serializer(serializer, type);
+		return harmless ? serializer : new Serializer(serializer, type, false);
 	}
 
-	private record Verdicts(Function<Class<?>, @Nullable String> objection, Map<Class<?>, Optional<String>> known) {
+	/** Decides which classes may be written. */
+	public interface Objection {
 
-		private void require(Class<?> type, SerializationContext context) {
-			Optional<String> verdict = this.known.get(type);
+		/**
+		 * Return why an object must not be written, or null.
+		 * @param written the class whose properties are written
+		 * @param actual the class of the object
+		 */
+		@Nullable String to(Class<?> written, Class<?> actual);
+
+	}
+
+	private record Verdicts(Objection objection, Map<Object, Optional<String>> known) {
+
+		private void require(Class<?> type, Class<?> actual, SerializationContext context) {
+			Object key = (type == actual) ? type : List.of(type, actual);
+			Optional<String> verdict = this.known.get(key);
 			if (verdict == null) {
-				verdict = Optional.ofNullable(this.objection.apply(type));
-				this.known.put(type, verdict);
+				verdict = Optional.ofNullable(this.objection.to(type, actual));
+				this.known.put(key, verdict);
 			}
 			if (verdict.isPresent()) {
 				context.reportBadDefinition(type, verdict.get());
@@ -61,46 +75,54 @@ public final class UndeclaredClasses extends ValueSerializerModifier {
 
 	}
 
-	/** Stays only in places that declare another type. */
+	/**
+	 * Stays only in places that declare another type, and at the root of a payload, where
+	 * Jackson writes a subclass as its declared type.
+	 */
 	private static final class Serializer extends WrappingSerializer {
 
 		private final Class<?> type;
 
-		private Serializer(ValueSerializer<?> wrapped, Class<?> type) {
+		private final boolean declared;
+
+		private Serializer(ValueSerializer<?> wrapped, Class<?> type, boolean declared) {
 			super(wrapped);
 			this.type = type;
+			this.declared = declared;
 		}
 
 		@Override
 		protected ValueSerializer<Object> newDelegatingInstance(ValueSerializer<?> wrapped) {
-			return new Serializer(wrapped, this.type);
+			return new Serializer(wrapped, this.type, this.declared);
 		}
 
 		@Override
 		public ValueSerializer<?> createContextual(SerializationContext context, @Nullable BeanProperty property) {
 			ValueSerializer<?> contextual = this._delegatee.createContextual(context, property);
-			JavaType declared = DeclaredType.of(context, property);
+			JavaType place = DeclaredType.of(context, property);
+			boolean declared = place != null && DeclaredType.innermost(place).hasRawClass(this.type);
 			boolean guarded = context.getAttribute(Verdicts.class) != null
-					&& (declared == null || !DeclaredType.innermost(declared).hasRawClass(this.type));
-			return guarded ? new Serializer(contextual, this.type) : contextual;
+					&& (!declared || (property == null && !Modifier.isFinal(this.type.getModifiers())));
+			return guarded ? new Serializer(contextual, this.type, declared) : contextual;
 		}
 
 		@Override
 		public void serialize(Object value, JsonGenerator generator, SerializationContext context) {
-			require(context);
+			require(value.getClass(), context);
 			super.serialize(value, generator, context);
 		}
 
 		@Override
 		public void serializeWithType(Object value, JsonGenerator generator, SerializationContext context,
 				TypeSerializer typeName) {
-			require(context);
+			require(value.getClass(), context);
 			super.serializeWithType(value, generator, context, typeName);
 		}
 
-		private void require(SerializationContext context) {
-			if (context.getAttribute(Verdicts.class) instanceof Verdicts verdicts) {
-				verdicts.require(this.type, context);
+		private void require(Class<?> actual, SerializationContext context) {
+			if ((actual != this.type || !this.declared)
+					&& context.getAttribute(Verdicts.class) instanceof Verdicts verdicts) {
+				verdicts.require(this.type, actual, context);
 			}
 		}
 

@@ -40,8 +40,31 @@ class FullestConstructorTests {
 
 	@ParameterizedTest
 	@EnumSource
+	void flagWithoutASetterArrivesThroughTheDefaultConstructor(Format format) {
+		assertThat(((Flagged) format.roundTrip(Flagged.class, new Flagged(true))).isOpen()).isTrue();
+	}
+
+	@ParameterizedTest
+	@EnumSource
 	void annotationTakesPrecedence(Format format) {
 		assertThat(((Annotated) format.decode(Annotated.class, "{\"name\": \"a\"}")).getName()).isEqualTo("a!");
+	}
+
+	public static class Flagged {
+
+		private boolean isOpen;
+
+		protected Flagged() {
+		}
+
+		Flagged(boolean isOpen) {
+			this.isOpen = isOpen;
+		}
+
+		public boolean isOpen() {
+			return this.isOpen;
+		}
+
 	}
 
 }

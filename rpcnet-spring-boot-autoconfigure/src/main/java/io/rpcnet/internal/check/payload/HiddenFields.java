@@ -1,5 +1,6 @@
 package io.rpcnet.internal.check.payload;
 
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -23,8 +24,10 @@ import io.rpcnet.internal.codec.Payload;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.codec.TypeInspector;
 import io.rpcnet.internal.codec.jackson.FileTypes;
+import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.contract.Supertypes;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.log.StartupWarning;
 
@@ -43,6 +46,8 @@ final class HiddenFields {
 	/** Spring and RpcNet have their own representations of these classes. */
 	private static final String[] MODELS = { "org.springframework.data.*", "org.springframework.http.*",
 			ResolvedTypes.OWN + "*" };
+
+	private static final String ENTITY_PROXY = "org.hibernate.proxy.HibernateProxy";
 
 	private static final String CHOICE = "Set 'rpcnet.serialization.apply-modules-and-views' to true to do the same in "
 			+ "RPC calls, where a caller that saves what it has loaded then saves the hidden or masked values. "
@@ -127,11 +132,12 @@ final class HiddenFields {
 
 		private void compareProperties(JavaType type, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp,
 				int depth) {
-			Map<String, BeanProperty> shown = this.overHttp.properties(type, inHttp);
+			Map<String, BeanProperty> shown = this.overHttp.properties((depth > 0) ? type : servedAs(type), inHttp);
 			List<String> hidden = new ArrayList<>();
 			this.overRpc.properties(type, inRpc).forEach((name, property) -> {
 				BeanProperty other = shown.get(name);
-				if ((other != null) ? isConverted(property.getType(), property, other) : isStandard(type, name)) {
+				if ((other != null) ? isConverted(property.getType(), property, other)
+						: isStandard(type, name, property)) {
 					hidden.add(property.getName());
 				}
 				else if (other != null && !this.overRpc.isAnnotatedWithHandler(property)) {
@@ -144,6 +150,14 @@ final class HiddenFields {
 			TypeInspector.subtypes(HiddenFields.this.rpc, type)
 				.filter((subtype) -> !subtype.equals(type))
 				.forEach((subtype) -> compare(subtype, inRpc, inHttp, depth + 1));
+		}
+
+		// Over HTTP, an object is written as its own class. A proxy may be replaced first
+		private JavaType servedAs(JavaType type) {
+			Class<?> subclass = this.payload.subclass();
+			boolean own = subclass != null && !Proxy.isProxyClass(subclass)
+					&& Supertypes.all(subclass).map(Class::getName).noneMatch(ENTITY_PROXY::equals);
+			return own ? HiddenFields.this.http.constructType(subclass) : type;
 		}
 
 		private boolean isConverted(JavaType type, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp) {
@@ -163,10 +177,10 @@ final class HiddenFields {
 		}
 
 		// RpcNet finds more properties than Jackson does by default
-		private boolean isStandard(JavaType type, String property) {
-			return KotlinDetector.isKotlinType(type.getRawClass())
+		private boolean isStandard(JavaType type, String name, BeanProperty property) {
+			return (KotlinDetector.isKotlinType(type.getRawClass()) && !GetterOnlyCollections.fills(property))
 					|| new ResolvedTypes(unconfigured.get(), this.payload.sent(), null).properties(type, null)
-						.containsKey(property);
+						.containsKey(name);
 		}
 
 		private void report(Class<?> type, String content) {

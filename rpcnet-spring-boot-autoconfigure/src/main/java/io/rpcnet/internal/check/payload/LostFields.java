@@ -183,9 +183,8 @@ final class LostFields {
 		else if (field != null && this.unset.contains(field)) {
 			// A service makes a property read-only so that its callers cannot set it
 			boolean intended = !this.payload.client() && isReadOnly(property);
-			lost.add(field.getName(),
-					"Jackson writes the property but does not read it. "
-							+ "Add it to the constructor or add a setter, and remove READ_ONLY if it has that",
+			lost.add(field.getName(), "Jackson writes the property but does not read it. "
+					+ "Add a setter, or a parameter to a constructor with @JsonCreator, and remove READ_ONLY if it has that",
 					received && !intended && this.exposure.isExposed(field));
 		}
 		else if (field == null && !this.unset.isEmpty()) {
@@ -193,7 +192,7 @@ final class LostFields {
 			if (!needed.isEmpty()) {
 				lost.add(property.getName(),
 						("Jackson writes the property but does not read it, and does not set the fields %s. "
-								+ "Add a setter, or name the getter after its field")
+								+ "Add a setter, name the getter after its field, or annotate a constructor with @JsonCreator")
 							.formatted(needed.stream().map(Field::getName).toList()),
 						received && needed.stream()
 							.anyMatch((each) -> !ExcludedFields.isExcluded(this.bean, each)

@@ -51,8 +51,8 @@ final class CheckedFormats {
 		CheckedFormats application = new CheckedFormats();
 		for (Type type : types) {
 			Stream.of(true, false)
-				.forEach((sent) -> application.checks.declared(new Payload("Shop.echo", type, null, true, sent, false,
-						ApplicationJackson.none(), () -> mapper)));
+				.forEach((sent) -> application.checks.declared(new Payload("Shop.echo", type, null, null, true, sent,
+						false, ApplicationJackson.none(), () -> mapper)));
 		}
 		return application.start();
 	}

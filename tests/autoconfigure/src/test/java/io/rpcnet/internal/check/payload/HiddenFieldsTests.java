@@ -153,6 +153,20 @@ class HiddenFieldsTests {
 			.withMessageContaining("[cost]");
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void subclassThatHidesAFieldOfItsDeclaredTypeFailsEachCall(boolean applied) {
+		JacksonModule hiding = new SimpleModule().setMixInAnnotation(Admin.class, OutputWithoutRole.class);
+		CheckedFormats application = applied
+				? new CheckedFormats(hiding, JsonMapper.builder().addModule(hiding).build(), choice(true))
+				: new CheckedFormats(hiding);
+		ValueCodec one = application.method(Shop.class, "user", false).find(PayloadCodecs.CBOR).result();
+		application.start();
+		assertThat(one.decode(one.encode(new User()))).isInstanceOf(User.class);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> one.encode(new Admin()))
+			.withMessageContaining("[role]");
+	}
+
 	private static SerializationProperties choice(boolean apply) {
 		return new SerializationProperties(apply, null, null);
 	}
@@ -189,6 +203,8 @@ class HiddenFieldsTests {
 		Order echo(Order order, User user);
 
 		void save(User user, List<Member> members);
+
+		User user();
 
 		Object untyped();
 
@@ -227,6 +243,15 @@ class HiddenFieldsTests {
 		public int getaCount() {
 			return this.aCount;
 		}
+
+	}
+
+	public static class Admin extends User {
+
+	}
+
+	@JsonIgnoreProperties("role")
+	interface OutputWithoutRole {
 
 	}
 
