@@ -106,6 +106,8 @@ class RulePlacesTests {
 			sources.put(cell.name(), cell.source());
 			settings.addAll(cell.settings());
 		});
+		// One cell tests that a rule does not extend to a second contract
+		settings.add("--rpcnet.warnings.ignore=missing-access-rule:SecondContract*");
 		List<Class<?>> services = CompiledClasses.load(sources, folder, "$Service");
 		server = nodes.start(Application.class, (builder) -> builder.sources(services.toArray(Class<?>[]::new))
 			.resourceLoader(new DefaultResourceLoader(services.get(0).getClassLoader()))

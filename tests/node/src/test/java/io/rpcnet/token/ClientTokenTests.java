@@ -397,9 +397,9 @@ class ClientTokenTests {
 	@Tag("slow")
 	void whenTwoSourcesAreNamedThenTheStartFails() {
 		assertThatThrownBy(
-				() -> startClient("--rpcnet.client.token.value=top-secret", "--rpcnet.client.token.relay=true"))
+				() -> startClient("--rpcnet.client.token.value=top-secret", "--rpcnet.client.token.file=token.txt"))
 			.rootCause()
-			.hasMessageContaining("rpcnet.client.token.relay")
+			.hasMessageContaining("rpcnet.client.token.file")
 			.hasMessageNotContaining("top-secret");
 	}
 
