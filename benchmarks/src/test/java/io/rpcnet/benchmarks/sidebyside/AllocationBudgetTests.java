@@ -54,7 +54,7 @@ class AllocationBudgetTests {
 			rpcnet-blocking | record:64 |   1235 |   2007 |   1351 |   2821
 			rpcnet          | stream:1  |   1204 |    140 |   1269 |    141
 			rpcnet-all      | record:64 |   1332 |   2109 |   1439 |   2196
-			rpcnet-relayed  | record:64 |  11390 |   2871 |  11390 |   2943
+			rpcnet-relayed  | record:64 |  11390 |   2871 |  10770 |   2943
 			rpcnet-async    | record:64 |   1170 |   2781 |   1215 |   2847
 			rpcnet-async    | stream:1  |   1213 |   1056 |   1269 |   1056
 			rpcnet-auto     | record:64 |   3362 |   2403 |   3608 |   2459

@@ -27,7 +27,7 @@ class OpenInViewTests {
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip()
 		.webServer()
-		.properties("rpcnet.client.timeout=60s");
+		.properties("rpcnet.client.timeout=60s", "rpcnet.serialization.apply-modules-and-views=true");
 
 	@Test
 	void serviceBesideAControllerHasNoEntityManager(CapturedOutput output) {
