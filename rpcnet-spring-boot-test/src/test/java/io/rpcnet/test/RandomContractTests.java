@@ -53,7 +53,7 @@ class RandomContractTests {
 			.matches((sentence) -> sentence.contains("callers of 'm' get null") == read.contains(type));
 
 		JsonNode changed = contract.deepCopy();
-		fields(changed, type).putObject(field).put("type", "boolean");
+		fields(changed, type).putObject(field).put("type", "string").put("contentEncoding", "base64");
 		assertThat(changes(contract, changed)).singleElement()
 			.asString()
 			.startsWith("c v1: '%s.%s' changed from ".formatted(type, field));
