@@ -22,13 +22,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.http.HttpStatusCode;
 import org.springframework.mock.env.MockEnvironment;
 import org.springframework.security.authentication.DisabledException;
@@ -405,15 +402,16 @@ class IntrospectedCallersTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void mutablePrincipalOfTheIntrospectorGetsOneWarning(CapturedOutput output) {
-		callAt(0, "ada");
+	void eachCallHasItsOwnCopyOfAMutablePrincipal() {
 		this.beans.destroySingleton("introspector");
 		this.beans.registerSingleton("introspector", (OpaqueTokenIntrospector) (token) -> new Clerk());
 		use(IntrospectedTokens.ALL);
-		flood("ada", 2);
-		assertThat(output).containsOnlyOnce("with the same token share one")
-			.contains(Clerk.class.getName() + ", so a change to its fields [tenant]");
+		for (int call = 0; call < 3; call++) {
+			Caller caller = this.callers.verify(BearerToken.of("ada"), null).block(SOON).caller();
+			Clerk clerk = (Clerk) ((Authentication) caller.principal()).getPrincipal();
+			assertThat(clerk.tenant).isEqualTo("north");
+			clerk.tenant = "south";
+		}
 	}
 
 	private void convertTo(Authentication user) {
@@ -427,7 +425,7 @@ class IntrospectedCallersTests {
 
 	static class Clerk implements OAuth2AuthenticatedPrincipal {
 
-		String tenant;
+		String tenant = "north";
 
 		@Override
 		public Map<String, Object> getAttributes() {

@@ -45,8 +45,6 @@ final class IntrospectingVerifier implements TokenVerifier {
 
 	private final LongSupplier clock;
 
-	private final SharedPrincipals principals = new SharedPrincipals();
-
 	private final Map<Purpose, IntrospectionLimit> limits = new EnumMap<>(Purpose.class);
 
 	/** An outage is also kept per token, because one token may be its cause. */
@@ -97,10 +95,10 @@ final class IntrospectingVerifier implements TokenVerifier {
 		long recheckAt = this.clock.getAsLong() + this.cacheMillis;
 		try {
 			Introspector.Introspected found = this.introspector.authenticate(token);
-			this.principals.check(found.principal());
+			boolean perCall = this.introspector.hasConverterBean() || MutablePrincipals.needsCopy(found.principal());
 			return new Result(VerifiedToken.of(found.user(), this.authorityPrefix), found.principal().getAttributes(),
 					Map.of(), found.expiresAt(), recheckAt,
-					this.introspector.hasConverterBean() ? conversion(token, found.principal()) : null);
+					perCall ? conversion(token, found.principal()) : null);
 		}
 		catch (RpcException ex) {
 			throw remember(token, ex);

@@ -93,7 +93,7 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 	 */
 	Authentication convert(BearerToken token, OAuth2AuthenticatedPrincipal principal) {
 		return require(token,
-				() -> this.converter.apply(token.reveal(), principal).filter(Authentication::isAuthenticated));
+				() -> this.converter.apply(token.reveal(), MutablePrincipals.copy(principal)).filter(Authentication::isAuthenticated));
 	}
 
 	private static <T> T require(BearerToken token, Supplier<Optional<T>> step) {
