@@ -48,7 +48,8 @@
  * <li>Without Spring Boot's decoder for HTTP, {@code jws-algorithms} defaults to all RSA
  * and ECDSA algorithms.</li>
  * <li>Permissions are read from the {@code permissions} claim, in addition to
- * {@code scope} and {@code scp}.</li>
+ * {@code scope} and {@code scp}. In an application with a filter chain and a decoder,
+ * only the claim that HTTP reads gives authorities with a prefix.</li>
  * <li>Each scope becomes two authorities, one with the {@code SCOPE_} prefix and one
  * without. A scope that begins with {@code ROLE_} or {@code FACTOR_} gets only the
  * prefixed form, so that a scope cannot grant a role.</li>
@@ -99,7 +100,8 @@
  * <li>A token is cached for {@code cache-time} from the start of its introspection, or
  * until its {@code exp} attribute if that is earlier. An outage never extends this time.
  * The {@code cnf} attribute binds a token as the claim of a JWT does.</li>
- * <li>A converter bean runs for each call, with the introspector's cached principal.</li>
+ * <li>A converter bean runs for each call, with the introspector's cached principal. If
+ * that has fields that are not final, each call gets a shallow copy.</li>
  * <li>A {@code BadOpaqueTokenException} rejects the token, as do the exceptions that
  * reject a JWT. So does a {@code token_type} attribute other than {@code Bearer},
  * {@code DPoP}, or {@code access_token} and its URN. Rejections are cached for ten

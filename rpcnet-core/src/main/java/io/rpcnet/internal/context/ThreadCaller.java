@@ -61,8 +61,7 @@ public final class ThreadCaller implements ThreadCallers {
 		return combine(RpcContext.from(entries), SecurityContexts.in(entries), CallLocalValues.in(entries));
 	}
 
-	// A context does not bring its user to a thread, and propagation not always its
-	// values
+	// Propagation may copy a context without its user or its values
 	private static CallerSnapshot combine(@Nullable RpcContext context, @Nullable CallIdentity user,
 			@Nullable CallLocalValues values) {
 		CallerSnapshot named = InternalRpcContext.caller(context);

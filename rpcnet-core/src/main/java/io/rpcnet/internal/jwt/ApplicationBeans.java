@@ -113,7 +113,8 @@ public record ApplicationBeans(ConfigurableListableBeanFactory beans) {
 	public HttpTokens httpTokens(boolean reactive) {
 		Class<?> decoder = reactive ? ReactiveJwtDecoder.class : JwtDecoder.class;
 		String chain = reactive ? HttpTokens.REACTIVE_CHAIN : HttpTokens.CHAIN;
-		return new HttpTokens(reactive, hasOfBoot(decoder.getName(), OAUTH2), hasOfBoot(chain, OAUTH2));
+		return new HttpTokens(reactive, hasOfBoot(decoder.getName(), OAUTH2), hasOfBoot(chain, OAUTH2),
+				hasFilterChain() && OptionalBeans.findName(this.beans, List.of(decoder.getName())) != null);
 	}
 
 	/**

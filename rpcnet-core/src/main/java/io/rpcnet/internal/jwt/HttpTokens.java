@@ -10,8 +10,9 @@ import org.springframework.core.ResolvableType;
  * properties
  * @param securedByBoot whether they use the filter chain of Boot, which accepts
  * converters of one type only
+ * @param decodesJwts whether there is a filter chain, and any decoder for it
  */
-public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean securedByBoot) {
+public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean securedByBoot, boolean decodesJwts) {
 
 	/** The type of a filter chain for servlet applications. */
 	public static final String CHAIN = "org.springframework.security.web.SecurityFilterChain";
@@ -20,7 +21,7 @@ public record HttpTokens(boolean reactive, boolean decodesBySettings, boolean se
 	public static final String REACTIVE_CHAIN = "org.springframework.security.web.server.SecurityWebFilterChain";
 
 	/** For applications without HTTP endpoints. */
-	public static final HttpTokens NONE = new HttpTokens(false, false, false);
+	public static final HttpTokens NONE = new HttpTokens(false, false, false, false);
 
 	/**
 	 * Order the blocking and the reactive type of a bean by their precedence.

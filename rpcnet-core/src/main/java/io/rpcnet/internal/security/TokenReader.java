@@ -1,6 +1,5 @@
 package io.rpcnet.internal.security;
 
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +26,8 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 
 	private static final List<String> CLAIMS = List.of("permissions", "scope", "scp");
 
+	private final boolean besideHttp;
+
 	private final JwtProperties properties;
 
 	private final String rolePrefix;
@@ -46,6 +47,7 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 	public TokenReader(JwtProperties properties, HttpTokens http, @Nullable String rolePrefix,
 			@Nullable Function<Jwt, Mono<AbstractAuthenticationToken>> converter) {
 		this.properties = properties;
+		this.besideHttp = http.decodesJwts();
 		this.rolePrefix = (rolePrefix != null) ? rolePrefix : Permissions.ROLE;
 		this.delimiter = Pattern.compile(
 				(properties.authoritiesClaimDelimiter() != null) ? properties.authoritiesClaimDelimiter() : "\\s+");
@@ -78,33 +80,37 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 	// Adds each permission with and without the prefix of scopes, as expressions and
 	// rules may use either name
 	private Collection<GrantedAuthority> authorities(Jwt token) {
+		String chosen = this.properties.authoritiesClaimName();
 		Set<String> names = new LinkedHashSet<>();
-		for (String permission : permissions(token)) {
-			names.add(prefix() + permission);
-			if (this.properties.authorityPrefix() == null && isPlain(permission)) {
-				names.add(permission);
+		for (String claim : (chosen != null) ? List.of(chosen) : CLAIMS) {
+			// A check for a scope must not pass over RPC if it fails over HTTP
+			boolean prefixed = !this.besideHttp || claim.equals(claimOfHttp(token));
+			for (String permission : permissions(token.getClaim(claim))) {
+				if (prefixed) {
+					names.add(prefix() + permission);
+				}
+				if ((this.properties.authorityPrefix() == null || !prefixed) && isPlain(permission)) {
+					names.add(permission);
+				}
 			}
 		}
 		return names.stream().<GrantedAuthority>map(SimpleGrantedAuthority::new).toList();
+	}
+
+	private String claimOfHttp(Jwt token) {
+		String chosen = this.properties.authoritiesClaimName();
+		return (chosen != null) ? chosen : token.hasClaim("scope") ? "scope" : "scp";
 	}
 
 	private boolean isPlain(String permission) {
 		return Permissions.isPlain(permission) && !permission.startsWith(this.rolePrefix);
 	}
 
-	private List<String> permissions(Jwt token) {
-		String chosen = this.properties.authoritiesClaimName();
-		List<String> permissions = new ArrayList<>();
-		for (String claim : (chosen != null) ? List.of(chosen) : CLAIMS) {
-			Object value = token.getClaim(claim);
-			if (value instanceof String text) {
-				this.delimiter.splitAsStream(text).filter((part) -> !part.isBlank()).forEach(permissions::add);
-			}
-			else if (value instanceof Collection<?> several) {
-				several.forEach((part) -> permissions.add(String.valueOf(part)));
-			}
+	private List<String> permissions(@Nullable Object claim) {
+		if (claim instanceof String text) {
+			return this.delimiter.splitAsStream(text).filter((part) -> !part.isBlank()).toList();
 		}
-		return permissions;
+		return (claim instanceof Collection<?> several) ? several.stream().map(String::valueOf).toList() : List.of();
 	}
 
 }

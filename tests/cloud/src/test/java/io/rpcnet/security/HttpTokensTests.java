@@ -61,6 +61,11 @@ class HttpTokensTests {
 			assertThat(shop.http(good)).contains("ada", "SCOPE_read", "SCOPE_ROLE_ADMIN")
 				.doesNotContain("CONVERTED", "ROLE_ADMIN");
 			assertThat(shop.rpc(good)).isEqualTo(with(shop.http(good), "read"));
+			String wider = shop
+				.token((claims) -> claims.claim("scope", "read").claim("scp", "pay").claim("permissions", "write"));
+			assertThat(shop.rpc(wider)).containsAll(shop.http(wider))
+				.contains("pay", "write")
+				.doesNotContain("SCOPE_pay", "SCOPE_write");
 			for (String bad : List.of(shop.token((claims) -> claims.subject("mallory")),
 					shop.token(hooks, (claims) -> claims.claim("scope", "read")))) {
 				assertThat(shop.http(bad)).containsOnly("refused");
