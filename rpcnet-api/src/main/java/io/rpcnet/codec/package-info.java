@@ -35,10 +35,9 @@
  * <li>{@code java.sql.Date} is sent as {@code 2026-12-24T00:00:00.000+01:00}, and arrives
  * as the same day in the receiver's time zone. A number, or a string that ends with
  * {@code Z}, is read as an instant.</li>
- * <li>{@code java.sql.Time} is sent as {@code 10:30:00}. The sender logs a warning the
- * first time it drops milliseconds.</li>
+ * <li>{@code java.sql.Time} is sent as {@code 10:30:00}, without milliseconds.</li>
  * <li>{@code java.sql.Timestamp} is sent as {@code 2026-12-24T10:00:00.123456Z}, and
- * keeps its nanoseconds.</li>
+ * keeps its nanoseconds, unless it is declared as a {@code Date}.</li>
  * <li>{@code Calendar} and {@code XMLGregorianCalendar} are sent as
  * {@code 2026-12-24T10:00:00.000+01:00}, without the zone name.</li>
  * <li>{@code java.util.Date} is sent as {@code 2026-12-24T10:00:00.000Z}.</li>
@@ -62,8 +61,7 @@
  * property with {@code @JsonDeserialize(as = TreeMap.class)} or
  * {@code @JsonDeserialize(as = TreeSet.class)}.
  * <p>
- * With JSON, the comparator's order is lost, and the sender logs a warning once per type
- * or property. The receiver logs the same warning if Jackson has to buffer CBOR, for
+ * The comparator's order is lost with JSON, and if Jackson has to buffer CBOR, for
  * example for {@code @JsonUnwrapped} or for the elements of a collection without a
  * setter. In both cases, declare a {@code Set}, {@code Map} or {@code List} to keep the
  * order.
@@ -88,8 +86,7 @@
  * parameter, a setter or an accessor exposes it. That applies to the sender if the field
  * has no getter, and to the receiver if it cannot set the field. Other fields that would
  * not arrive cause a warning, except for locks, loggers and constants. So do types that
- * Jackson cannot read or write. Reading such a value fails the call with INTERNAL. A
- * warning is logged the first time that the additional fields of a subclass are lost.
+ * Jackson cannot read or write. Reading such a value fails the call with INTERNAL.
  * <p>
  * If a sealed type has its own {@code @JsonTypeInfo} or serializer, that is used instead
  * of the {@code @type} property, but {@code @JsonTypeInfo} with class names is rejected

@@ -3,7 +3,6 @@ package io.rpcnet.internal.codec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 
@@ -119,27 +118,6 @@ public final class ImmutableSamples {
 
 	}
 
-	public static class Fluent {
-
-		private final String name;
-
-		private final int size;
-
-		public Fluent(String name, int size) {
-			this.name = name;
-			this.size = size;
-		}
-
-		public String getName() {
-			return this.name;
-		}
-
-		public int size() {
-			return this.size;
-		}
-
-	}
-
 	public static class Sum {
 
 		private final int one;
@@ -168,51 +146,6 @@ public final class ImmutableSamples {
 
 		public int getDoubled() {
 			return this.one * 2;
-		}
-
-	}
-
-	public static class Random {
-
-		private final String name;
-
-		private final UUID id = UUID.randomUUID();
-
-		public Random(String name) {
-			this.name = name;
-		}
-
-		public String getName() {
-			return this.name;
-		}
-
-		public UUID getId() {
-			return this.id;
-		}
-
-	}
-
-	public static final class Partial {
-
-		private final String name;
-
-		private final int size;
-
-		public Partial(String text) {
-			this(text, 0);
-		}
-
-		public Partial(String text, int number) {
-			this.name = text;
-			this.size = number;
-		}
-
-		public String getName() {
-			return this.name;
-		}
-
-		public int getSize() {
-			return this.size;
 		}
 
 	}

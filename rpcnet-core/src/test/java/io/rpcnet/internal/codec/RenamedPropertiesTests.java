@@ -3,15 +3,10 @@ package io.rpcnet.internal.codec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.PropertyNamingStrategies;
 import tools.jackson.databind.annotation.JsonNaming;
 
@@ -23,7 +18,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that {@link FieldNames} finds the field of a property that has another name in
  * payloads.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class RenamedPropertiesTests {
 
 	@ParameterizedTest
@@ -34,18 +28,6 @@ class RenamedPropertiesTests {
 		sent.tags.add("gift");
 		sent.notes.add("soon");
 		assertThat(format.roundTrip(Order.class, sent)).usingRecursiveComparison().isEqualTo(sent);
-	}
-
-	@Test
-	void valueThatEachObjectMakesAnewIsNamedWhenItArrives(CapturedOutput output) {
-		Format.cbor().value(Generated.class).decode(Format.CBOR.value(Generated.class).encode(new Generated()));
-		assertThat(output).containsOnlyOnce("'orderId'");
-	}
-
-	@Test
-	void fieldOfASubclassIsNamed(CapturedOutput output) {
-		Format.cbor().value(Order.class).encode(new RushOrder());
-		assertThat(output).containsOnlyOnce("'dueDay'");
 	}
 
 	@JsonNaming(PropertyNamingStrategies.SnakeCaseStrategy.class)
@@ -69,23 +51,6 @@ class RenamedPropertiesTests {
 		@JsonProperty("notes")
 		public List<String> getRemarks() {
 			return List.copyOf(this.notes);
-		}
-
-	}
-
-	public static class RushOrder extends Order {
-
-		public int dueDay;
-
-	}
-
-	public static class Generated {
-
-		private final UUID orderId = UUID.randomUUID();
-
-		@JsonProperty("id")
-		public UUID getOrderId() {
-			return this.orderId;
 		}
 
 	}

@@ -1,7 +1,5 @@
 package io.rpcnet.service;
 
-import java.io.Serializable;
-
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -81,11 +79,10 @@ class ServiceDeclarationTests {
 	}
 
 	@Test
-	void valuesThatArriveAsAnotherClassWarn() {
+	void errorThatLosesAPropertyWarns() {
 		assertThatRuntimeException()
 			.isThrownBy(() -> start(LookupService.class, FAIL, LISTED + CodedException.class.getName()))
-			.withMessageContainingAll("[lost-property:java.io.Serializable]",
-					"[lost-property:" + CodedException.class.getName());
+			.withMessageContaining("[lost-property:" + CodedException.class.getName());
 	}
 
 	@Test
@@ -163,7 +160,7 @@ class ServiceDeclarationTests {
 	@RpcContract
 	public static class LookupService {
 
-		public void find(Serializable id) {
+		public void find(String id) {
 		}
 
 	}

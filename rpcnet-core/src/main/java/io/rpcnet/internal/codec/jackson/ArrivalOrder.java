@@ -39,13 +39,6 @@ record ArrivalOrder(Map<Object, Integer> positions) implements Comparator<Object
 	}
 
 	/**
-	 * Return whether elements have a natural order that differs from their present one.
-	 */
-	static boolean changesIfSorted(Collection<?> elements) {
-		return !isNatural(elements) && areComparable(elements);
-	}
-
-	/**
 	 * Return whether elements have a natural order.
 	 */
 	static boolean areComparable(Collection<?> elements) {

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.codec.jackson;
 
-import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Set;
@@ -8,21 +7,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.BeanProperty;
-import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.SerializationContext;
@@ -37,14 +32,12 @@ import tools.jackson.databind.type.ResolvedRecursiveType;
 
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
-import io.rpcnet.internal.shaded.cbor.CBORFactory;
 import io.rpcnet.internal.shaded.cbor.CBORGenerator;
 import io.rpcnet.internal.shaded.cbor.CBORParser;
 
 /**
  * Marks a value with a CBOR tag if it is declared as a sorted set or map and has a
- * comparator. The receiver sorts unmarked content in its natural order. Where the tag
- * cannot be written or read, a warning is logged once for each type or property.
+ * comparator. The receiver sorts unmarked content in its natural order.
  */
 final class ComparatorMarks extends ValueSerializerModifier {
 
@@ -55,14 +48,10 @@ final class ComparatorMarks extends ValueSerializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
-	private static final Logger logger = LoggerFactory.getLogger(ComparatorMarks.class);
-
 	// Not their subclasses, whose constructors choose the comparator on the receiver
 	private static final Set<Class<?>> SORTED = Set.of(SortedSet.class, NavigableSet.class, TreeSet.class,
 			ConcurrentSkipListSet.class, SortedMap.class, NavigableMap.class, TreeMap.class,
 			ConcurrentNavigableMap.class, ConcurrentSkipListMap.class);
-
-	private final transient Set<String> warned = ConcurrentHashMap.newKeySet();
 
 	@Override
 	public ValueSerializer<?> modifyCollectionSerializer(SerializationConfig config, CollectionType type,
@@ -76,7 +65,7 @@ final class ComparatorMarks extends ValueSerializerModifier {
 		return type.isTypeOrSubTypeOf(SortedMap.class) ? marking(serializer, null) : serializer;
 	}
 
-	private ValueSerializer<?> marking(ValueSerializer<?> serializer, @Nullable BeanProperty property) {
+	private static ValueSerializer<?> marking(ValueSerializer<?> serializer, @Nullable BeanProperty property) {
 		if (serializer instanceof StringCollectionSerializer) {
 			return new Strings(serializer, property);
 		}
@@ -88,56 +77,23 @@ final class ComparatorMarks extends ValueSerializerModifier {
 	 * Return whether the array or map that starts at the current token is marked.
 	 */
 	static boolean isMarked(JsonParser parser) {
-		return source(parser) instanceof CBORParser cbor && cbor.getCurrentTags().contains(TAG);
-	}
-
-	/**
-	 * Return whether Jackson has buffered CBOR input, which drops its tags.
-	 */
-	static boolean isBuffered(JsonParser parser, DeserializationContext context) {
-		return context.tokenStreamFactory() instanceof CBORFactory && !(source(parser) instanceof CBORParser);
-	}
-
-	private static JsonParser source(JsonParser parser) {
-		return (parser instanceof JsonParserDelegate outer) ? source(outer.delegate()) : parser;
-	}
-
-	void warnOfBuffering(Collection<?> keys, JavaType type, @Nullable BeanProperty property) {
-		warn(keys, type, property,
-				"Jackson buffers the value, for example for @JsonUnwrapped or in a collection without a setter");
-	}
-
-	private void warn(Collection<?> keys, JavaType type, @Nullable BeanProperty property, String reason) {
-		String place = (property != null && property.getMember() != null)
-				? "'%s' of %s".formatted(property.getName(), property.getMember().getDeclaringClass().getName())
-				: type.toCanonical();
-		if (!this.warned.contains(place) && ArrivalOrder.changesIfSorted(keys) && this.warned.add(place)) {
-			logger.warn(
-					"The receiver sorts {} in its natural order, not by the sender's comparator, because {}. Declare it as Set, Map or List to keep the order",
-					place, reason);
+		if (parser instanceof JsonParserDelegate outer) {
+			return isMarked(outer.delegate());
 		}
+		return parser instanceof CBORParser cbor && cbor.getCurrentTags().contains(TAG);
 	}
 
-	private void mark(Object value, JsonGenerator generator, SerializationContext context,
+	private static void mark(Object value, JsonGenerator generator, SerializationContext context,
 			@Nullable BeanProperty property) {
-		Collection<?> keys = keysWithComparator(value);
-		JavaType declared = (keys != null) ? DeclaredType.of(context, property) : null;
-		if (keys == null || keys.size() < 2 || declared == null || !declaresSorted(declared, value)) {
-			return;
-		}
-		if (generator instanceof CBORGenerator cbor) {
+		JavaType declared = hasOwnOrder(value) ? DeclaredType.of(context, property) : null;
+		if (generator instanceof CBORGenerator cbor && declared != null && declaresSorted(declared, value)) {
 			cbor.writeTag(TAG);
 		}
-		else {
-			warn(keys, declared, property, "only CBOR can preserve a comparator's order");
-		}
 	}
 
-	private static @Nullable Collection<?> keysWithComparator(Object value) {
-		if (value instanceof SortedMap<?, ?> map) {
-			return (map.comparator() != null) ? map.keySet() : null;
-		}
-		return (value instanceof SortedSet<?> set && set.comparator() != null) ? set : null;
+	private static boolean hasOwnOrder(Object value) {
+		return (value instanceof SortedMap<?, ?> map && map.comparator() != null && map.size() > 1)
+				|| (value instanceof SortedSet<?> set && set.comparator() != null && set.size() > 1);
 	}
 
 	// The value may be an element of the declared type, at any depth
@@ -153,7 +109,7 @@ final class ComparatorMarks extends ValueSerializerModifier {
 	/**
 	 * For sets of strings, whose serializer is not one of a container.
 	 */
-	private final class Strings extends WrappingSerializer {
+	private static final class Strings extends WrappingSerializer {
 
 		private final @Nullable BeanProperty property;
 
@@ -184,7 +140,7 @@ final class ComparatorMarks extends ValueSerializerModifier {
 	 * Not a {@link WrappingSerializer}: Jackson passes a property's {@code @JsonTypeInfo}
 	 * only to the serializers of containers.
 	 */
-	private final class Serializer extends StdContainerSerializer<Object> {
+	private static final class Serializer extends StdContainerSerializer<Object> {
 
 		private final StdContainerSerializer<Object> standard;
 

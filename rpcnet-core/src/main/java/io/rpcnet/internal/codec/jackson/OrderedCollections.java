@@ -47,11 +47,9 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 	private static final Set<Class<?>> SORTED = Set.of(TreeSet.class, ConcurrentSkipListSet.class, TreeMap.class,
 			ConcurrentSkipListMap.class);
 
-	private final ComparatorMarks marks = new ComparatorMarks();
-
 	void addTo(SetupContext context) {
 		context.addAbstractTypeResolver(new Linked());
-		context.addSerializerModifier(this.marks);
+		context.addSerializerModifier(new ComparatorMarks());
 		context.addDeserializerModifier(this);
 	}
 
@@ -66,7 +64,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 		JavaType linked = config.getTypeFactory()
 			.constructCollectionType(element.isEnumType() ? LinkedHashSet.class : ArrayList.class, element)
 			.withContentType(element);
-		return new Deserializer(deserializer, type, linked, null, null);
+		return new Deserializer(deserializer, type, linked, null);
 	}
 
 	@Override
@@ -80,7 +78,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			.constructMapType(LinkedHashMap.class, key, type.getContentType())
 			.withKeyType(key)
 			.withContentType(type.getContentType());
-		return new Deserializer(deserializer, type, linked, null, null);
+		return new Deserializer(deserializer, type, linked, null);
 	}
 
 	/**
@@ -130,7 +128,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 	 * Reads the content into a collection that keeps its order, and converts that.
 	 * Jackson's deserializer still provides empty values and handles {@code @JsonMerge}.
 	 */
-	public final class Deserializer extends DelegatingDeserializer {
+	public static final class Deserializer extends DelegatingDeserializer {
 
 		private final JavaType type;
 
@@ -138,20 +136,17 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 
 		private final @Nullable ValueDeserializer<Object> reader;
 
-		private final @Nullable BeanProperty property;
-
 		private Deserializer(ValueDeserializer<?> standard, JavaType type, JavaType linked,
-				@Nullable ValueDeserializer<Object> reader, @Nullable BeanProperty property) {
+				@Nullable ValueDeserializer<Object> reader) {
 			super(standard);
 			this.type = type;
 			this.linked = linked;
 			this.reader = reader;
-			this.property = property;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Deserializer(standard, this.type, this.linked, this.reader, this.property);
+			return new Deserializer(standard, this.type, this.linked, this.reader);
 		}
 
 		@Override
@@ -163,18 +158,15 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 				return standard;
 			}
 			return new Deserializer(standard, this.type, this.linked,
-					context.findContextualValueDeserializer(this.linked, property), property);
+					context.findContextualValueDeserializer(this.linked, property));
 		}
 
 		@Override
 		public @Nullable Object deserialize(JsonParser parser, DeserializationContext context) {
 			JavaType key = this.type.isMapLikeType() ? this.type.getKeyType() : this.type.getContentType();
 			boolean marked = ComparatorMarks.isMarked(parser);
-			// A collection without a setter is filled, and keeps its comparator
-			boolean buffered = ComparatorMarks.isBuffered(parser, context)
-					&& !GetterOnlyCollections.fills(this.property);
 			// Jackson fails on keys that are not comparable, and sorts enums
-			if (!marked && !buffered && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class)
+			if (!marked && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class)
 					&& !key.isEnumType()) {
 				return this._delegatee.deserialize(parser, context);
 			}
@@ -186,9 +178,6 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			Collection<?> keys = (read instanceof Map<?, ?> entries) ? entries.keySet() : (Collection<?>) read;
 			if (!SORTED.contains(this.type.getRawClass())) {
 				return ArrivalOrder.isNatural(keys) ? ofEnums(read, key.getRawClass()) : read;
-			}
-			if (buffered) {
-				OrderedCollections.this.marks.warnOfBuffering(keys, this.type, this.property);
 			}
 			return sorted(read, (!marked && ArrivalOrder.areComparable(keys)) ? null : ArrivalOrder.of(keys));
 		}

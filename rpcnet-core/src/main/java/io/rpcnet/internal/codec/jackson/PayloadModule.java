@@ -47,7 +47,6 @@ public final class PayloadModule extends SimpleModule {
 		super.setupModule(context);
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());
-		context.addSerializerModifier(new SubclassWarnings());
 		LegacyTimeSerializers.addTo(context);
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());

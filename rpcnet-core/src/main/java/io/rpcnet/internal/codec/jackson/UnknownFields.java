@@ -1,15 +1,11 @@
 package io.rpcnet.internal.codec.jackson;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.util.ReflectionUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
@@ -17,17 +13,14 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
-import tools.jackson.databind.util.TokenBuffer;
 
-import io.rpcnet.internal.codec.jackson.support.LostProperties;
 import io.rpcnet.internal.log.Printable;
 
 /**
  * Names each received field that a class does not have, once. It is ignored, because the
  * other side may have a newer version of the class.
  * <p>
- * A class also does not read what its own getters compute. That is no news, unless the
- * object holds another value than the one that was sent.
+ * A class also does not read what its own getters compute. That is not logged.
  */
 public final class UnknownFields extends DeserializationProblemHandler {
 
@@ -61,14 +54,8 @@ public final class UnknownFields extends DeserializationProblemHandler {
 			logger.info("Payloads of {} have a field '{}' that {} does not declare. The field is ignored",
 					(contract != null) ? "'" + Printable.text(contract) + "'" : "a call", Printable.text(name),
 					type.getName());
-			return false;
 		}
-		Field field = FieldNames.ofProperty(description, name);
-		if (field == null || owner == type || !Modifier.isFinal(field.getModifiers())) {
-			return false;
-		}
-		compare(context, parser, owner, field);
-		return true;
+		return false;
 	}
 
 	/** Return whether a class writes a property, although it may not read it. */
@@ -77,28 +64,6 @@ public final class UnknownFields extends DeserializationProblemHandler {
 			.stream()
 			.filter(BeanPropertyDefinition::couldSerialize)
 			.anyMatch((property) -> property.getName().equals(name));
-	}
-
-	private static void compare(DeserializationContext context, JsonParser parser, Object owner, Field field) {
-		TokenBuffer buffer = context.bufferAsCopyOfValue(parser);
-		try (JsonParser copy = buffer.asParser(context)) {
-			copy.nextToken();
-			Object sent = context.readValue(copy, context.constructType(field.getGenericType()));
-			ReflectionUtils.makeAccessible(field);
-			if (sent != null && isComparable(sent.getClass()) && !sent.equals(field.get(owner))) {
-				LostProperties.warn(owner.getClass(), field.getName(),
-						"each new instance initializes the field with a new value",
-						"Add it to the constructor, or add a setter");
-			}
-		}
-		catch (RuntimeException | IllegalAccessException ex) {
-			// Not known, then: the call does not need this value
-		}
-	}
-
-	private static boolean isComparable(Class<?> type) {
-		Method equals = ReflectionUtils.findMethod(type, "equals", Object.class);
-		return equals != null && equals.getDeclaringClass() != Object.class;
 	}
 
 	/** An attribute of a reader that is notified of each unknown field. */

@@ -17,9 +17,6 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.core.ParameterizedTypeReference;
 import org.springframework.core.ResolvableType;
 import tools.jackson.dataformat.cbor.CBORMapper;
@@ -28,14 +25,12 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.ApplicationJackson;
 import io.rpcnet.internal.codec.CborPayloadCodec;
 import io.rpcnet.internal.codec.Format;
-import io.rpcnet.internal.codec.JacksonPayloadCodec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests for {@link ComparatorMarks}.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class ComparatorMarksTests {
 
 	private static final Type SORTED = type(SortedSet.class, Integer.class);
@@ -114,31 +109,10 @@ class ComparatorMarksTests {
 	}
 
 	@Test
-	void whenInputIsBufferedThenReceiverWarnsOnce(CapturedOutput output) {
-		ValueCodec codec = Format.cbor().value(Flat.class);
-		codec.decode(codec.encode(new Flat(this.scores)));
-		assertThat(((Flat) codec.decode(codec.encode(new Flat(this.scores)))).scores().numbers()).containsExactly(1, 2,
-				3);
-		assertThat(output).containsOnlyOnce("sorts 'numbers' of " + Scores.class.getName()).contains("Jackson buffers");
-	}
-
-	@Test
-	void withJsonSenderWarnsOnce(CapturedOutput output) {
-		JacksonPayloadCodec json = Format.json();
-		for (int i = 0; i < 2; i++) {
-			json.value(Scores.class).encode(this.scores);
-			json.value(SORTED).encode(this.numbers);
-		}
-		assertThat(output).containsOnlyOnce("sorts 'counts' of " + Scores.class.getName())
-			.containsOnlyOnce("sorts java.util.SortedSet<java.lang.Integer>")
-			.contains("Declare it as Set, Map or List");
-	}
-
-	@Test
-	void whenNoOrderIsLostThenNothingIsLogged(CapturedOutput output) {
-		Format.json().value(SORTED).encode(new TreeSet<>(ORDER));
-		Format.json().value(type(Set.class, Integer.class)).encode(this.numbers);
-		assertThat(output).doesNotContain("The receiver sorts");
+	void whereNoMarkArrivesThenReceiverSorts() {
+		assertThat(((Flat) Format.CBOR.roundTrip(Flat.class, new Flat(this.scores))).scores().numbers())
+			.containsExactly(1, 2, 3);
+		assertThat(Format.JSON.roundTrip(SORTED, this.numbers)).hasToString("[1, 2, 3]");
 	}
 
 	private static Type type(Class<?> raw, Class<?>... arguments) {

@@ -7,7 +7,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.Format;
-import io.rpcnet.internal.codec.ImmutableSamples.Random;
 import io.rpcnet.internal.codec.ImmutableSamples.Sum;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,12 +41,6 @@ class UnknownFieldsTests {
 	void whatTheClassComputesItselfIsNotUnknown(CapturedOutput output) {
 		Format.cbor().value(Sum.class).decode(Format.cbor().value(Sum.class).encode(new Sum(1, 2)));
 		assertThat(output).doesNotContain("'total'");
-	}
-
-	@Test
-	void valueThatTheConstructorMakesAnewIsAWarning(CapturedOutput output) {
-		Format.cbor().value(Random.class).decode(Format.cbor().value(Random.class).encode(new Random("a")));
-		assertThat(output).containsOnlyOnce("'id'").contains("WARN");
 	}
 
 	record Level(String article, int count) {

@@ -36,7 +36,7 @@ final class FieldUse extends MethodVisitor {
 
 	/** Clocks, counters and random values. */
 	private static final Pattern GENERATOR = Pattern
-		.compile(".*\\.(now|currentTimeMillis|nanoTime|random\\w*|next(Id|Int|Long)|incrementAndGet|getAnd\\w+)\\(.*"
+		.compile(".*\\.(now|currentTimeMillis|nanoTime|(random|generate)\\w*|next(Id|Int|Long)|incrementAndGet|getAnd\\w+)\\(.*"
 				+ "|java/util/Date\\.<init>\\(\\)V");
 
 	private final List<Class<?>> classes;

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.check.payload;
 
-import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -50,8 +49,6 @@ final class LostContent {
 
 	private static final Logger logger = LoggerFactory.getLogger(LostContent.class);
 
-	private static final Set<Class<?>> UNTYPED = Set.of(Object.class, Serializable.class, Number.class);
-
 	// A generic type can contain itself with new type arguments, without end
 	private static final int MAX_DEPTH = 32;
 
@@ -95,15 +92,12 @@ final class LostContent {
 	/** Check one type, and add the types whose values arrive inside it. */
 	private void check(JavaType type, Payload payload, List<@Nullable JavaType> content) {
 		Class<?> raw = type.getRawClass();
-		if (UNTYPED.contains(raw)) {
-			checkUntyped(raw, payload);
-		}
-		else if (type.isEnumType()) {
+		if (type.isEnumType()) {
 			if (this.seen.add(raw)) {
 				new LostConstants(this.mapper).check(raw).forEach(this.findings::add);
 			}
 		}
-		else if (!type.isArrayType() && !FileTypes.isFile(raw)) {
+		else if (!type.isArrayType() && !type.isJavaLangObject() && !FileTypes.isFile(raw)) {
 			checkSubtypes(type, payload, content);
 			ValueSerializer<?> writer = JacksonInternals.serializationContext(this.mapper)
 				.findContentValueSerializer(type, null);
@@ -121,15 +115,6 @@ final class LostContent {
 					checkContainer(raw);
 				}
 			}
-		}
-	}
-
-	private void checkUntyped(Class<?> type, Payload payload) {
-		if (this.seen.add(type)) {
-			this.findings.add(Finding.warning(StartupWarning.LOST_PROPERTY, type.getName(),
-					("Values that are declared as %s, as in '%s', can arrive as another class. "
-							+ "If the receiver casts or compares them, declare the exact type")
-						.formatted(type.getSimpleName(), payload.route())));
 		}
 	}
 

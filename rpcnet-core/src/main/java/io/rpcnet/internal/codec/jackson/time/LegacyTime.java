@@ -6,7 +6,6 @@ import java.util.Calendar;
 import java.util.Date;
 import java.util.GregorianCalendar;
 import java.util.TimeZone;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.xml.datatype.DatatypeFactory;
 import javax.xml.datatype.XMLGregorianCalendar;
@@ -18,8 +17,6 @@ import tools.jackson.databind.ext.sql.JavaSqlDateSerializer;
 import tools.jackson.databind.ext.sql.JavaSqlTimeSerializer;
 import tools.jackson.databind.ser.jdk.JavaUtilCalendarSerializer;
 import tools.jackson.databind.ser.jdk.JavaUtilDateSerializer;
-
-import io.rpcnet.internal.codec.jackson.support.LostProperties;
 
 /**
  * The types from before {@code java.time} that hold more than the millisecond in UTC that
@@ -51,13 +48,8 @@ public enum LegacyTime {
 	 * A time of day. Jackson cannot read a fraction of a second, so none is sent.
 	 */
 	SQL_TIME("java.sql.Time") {
-		private final AtomicBoolean warned = new AtomicBoolean();
-
 		@Override
 		String write(Object value) {
-			if (((Date) value).getTime() % 1000 != 0 && this.warned.compareAndSet(false, true)) {
-				LostProperties.warn(Time.class, "milliseconds", "only whole seconds are sent", "Use LocalTime instead");
-			}
 			return value.toString();
 		}
 

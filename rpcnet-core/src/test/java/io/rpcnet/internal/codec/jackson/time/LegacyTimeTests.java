@@ -18,13 +18,10 @@ import javax.xml.datatype.XMLGregorianCalendar;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import io.netty.buffer.ByteBuf;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.codec.Format;
@@ -35,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link LegacyTime}. A stock mapper acts as a node that does not have it.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class LegacyTimeTests {
 
 	private static final String BERLIN = "Europe/Berlin";
@@ -120,10 +116,10 @@ class LegacyTimeTests {
 	}
 
 	@Test
-	void timeWithMillisecondsIsAWarning(CapturedOutput output) {
-		Format.JSON.roundTrip(Time.class, new Time(1001));
-		Format.CBOR.roundTrip(Time.class, new Time(1002));
-		assertThat(output).containsOnlyOnce("java.sql.Time").contains("LocalTime");
+	void timeAndTimestampThatIsDeclaredAsDateLoseTheirFraction() {
+		assertThat(Format.CBOR.roundTrip(Time.class, new Time(1001))).isEqualTo(new Time(1000));
+		assertThat(Format.CBOR.roundTrip(java.util.Date.class, Timestamp.from(Instant.ofEpochSecond(1, 2_000_003))))
+			.isEqualTo(new java.util.Date(1002));
 	}
 
 	private static void assertArrives(Type type, Supplier<Object> value) {

@@ -1,10 +1,10 @@
 package io.rpcnet.internal.check.payload;
 
+import java.io.Serializable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -56,7 +56,7 @@ class LostContentTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Computing.class, Aliased.class, Box.class, Exception.class, Instant.class, Named.class })
+	@ValueSource(classes = { Computing.class, Aliased.class, Box.class, Exception.class, Instant.class, Named.class, Object.class, Serializable.class, Number.class })
 	void whatIsComputedOrArrivesIsNoFinding(Class<?> type) {
 		assertThat(CheckedFormats.findings(type)).isEmpty();
 	}
@@ -94,13 +94,6 @@ class LostContentTests {
 	void failureIsAWarningOnItsSide(String method, String message) {
 		assertThat(new CheckedFormats().check(Shop.class, method, true)).isEmpty();
 		assertThat(new CheckedFormats().check(Shop.class, method, false)).startsWith("WARNING").contains(message);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "plain, true", "map, true", "wildcard, true", "nested, true", "typed, false" })
-	void valueThatIsDeclaredAsObjectIsAWarning(String method, boolean reported) {
-		assertThat(new CheckedFormats().check(Untyped.class, method, true)
-			.startsWith("WARNING Values that are declared as Object, as in 'Untyped." + method)).isEqualTo(reported);
 	}
 
 	public static final class Renamed {
@@ -323,26 +316,6 @@ class LostContentTests {
 			return this.id + this.secret;
 		}
 
-	}
-
-	interface Untyped {
-
-		void plain(Object id);
-
-		Map<String, Object> map();
-
-		Result<?> wildcard();
-
-		void nested(int count, List<Query> queries);
-
-		Result<Map<String, Long>> typed(Result<Void> previous);
-
-	}
-
-	record Result<T>(T data) {
-	}
-
-	record Query(Map<String, Object> parameters) {
 	}
 
 	interface Shop {
