@@ -20,6 +20,7 @@ import tools.jackson.databind.SerializationFeature;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.codec.jackson.FileTypes;
+import io.rpcnet.internal.codec.jackson.OmittedValues;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.codec.jackson.UndeclaredClasses;
@@ -38,7 +39,7 @@ import io.rpcnet.internal.contract.ContractMethod;
  * @param application the application's configuration
  * @param informed a mapper that also uses the application's module beans, to find out
  * whether one would help; the same mapper if there are none
- * @param http whether the arguments come from the HTTP gateway
+ * @param http whether the call comes from the HTTP gateway
  */
 record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> check, PayloadNames names,
 		ApplicationJackson application, Supplier<ObjectMapper> informed, boolean http) {
@@ -48,6 +49,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 
 	ObjectWriter writer(JavaType type) {
 		ObjectWriter writer = guarded(this.mapper.writer()).withView(this.names.result() ? view(0) : null)
+			.withAttribute(OmittedValues.WRITTEN, !this.http && !this.names.isBuiltIn())
 			.withAttribute(FileTypes.BUDGET, this.application.maxFileBytes());
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
 		return DeclaredType.writer(

@@ -1,5 +1,6 @@
 package io.rpcnet.kotlin
 
+import com.fasterxml.jackson.annotation.JsonInclude
 import io.rpcnet.codec.PayloadCodec
 import io.rpcnet.internal.codec.PayloadCodecs
 import io.rpcnet.internal.codec.RandomObjects
@@ -35,6 +36,12 @@ class WholeContentTests {
 			.withMessageContaining("Use java.time.Duration instead")
 	}
 
+	@Test
+	fun `null replaces a default value despite JsonInclude`() {
+		val codec = PayloadCodecs.with(listOf()).first().value(Sparse::class.java)
+		assertThat(codec.decode(codec.encode(Sparse(listOf(), null)))).isEqualTo(Sparse(listOf(), null))
+	}
+
 	private fun difference(format: PayloadCodec, type: Class<*>): Place? {
 		val sent = objects.make(type)
 		val codec = format.value(type)
@@ -52,6 +59,9 @@ class WholeContentTests {
 	data class Flags(val isOpen: Boolean, var isPaid: Boolean, val open: String)
 
 	data class Offer(val validFor: Duration)
+
+	@JsonInclude(JsonInclude.Include.NON_EMPTY)
+	data class Sparse(val tags: List<String>, val note: String? = "initial")
 
 	class Box { lateinit var line: Line }
 

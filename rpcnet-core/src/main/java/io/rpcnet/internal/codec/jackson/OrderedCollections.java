@@ -166,8 +166,7 @@ public final class OrderedCollections extends ValueDeserializerModifier {
 			JavaType key = this.type.isMapLikeType() ? this.type.getKeyType() : this.type.getContentType();
 			boolean marked = ComparatorMarks.isMarked(parser);
 			// Jackson fails on keys that are not comparable, and sorts enums
-			if (!marked && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class)
-					&& !key.isEnumType()) {
+			if (!marked && key.isConcrete() && key.isTypeOrSubTypeOf(Comparable.class) && !key.isEnumType()) {
 				return this._delegatee.deserialize(parser, context);
 			}
 			Object read = (this.reader != null) ? this.reader.deserialize(parser, context)

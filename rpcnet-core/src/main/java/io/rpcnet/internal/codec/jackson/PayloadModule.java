@@ -18,6 +18,7 @@ import tools.jackson.databind.ext.jdk8.OptionalLongDeserializer;
 import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
+import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.codec.jackson.time.ExactTimes;
 import io.rpcnet.internal.codec.jackson.time.LegacyTimeDeserializers;
 import io.rpcnet.internal.codec.jackson.time.LegacyTimeSerializers;
@@ -39,6 +40,11 @@ public final class PayloadModule extends SimpleModule {
 		addDeserializer(OptionalDouble.class, new OptionalDoubleDeserializer());
 	}
 
+	/** Return whether a class belongs to the JDK, to Jackson or to this module. */
+	public static boolean isStandard(Class<?> type) {
+		return Libraries.contain(type) || type.getName().startsWith(PayloadModule.class.getPackageName() + ".");
+	}
+
 	@Override
 	public void setupModule(SetupContext context) {
 		// Added first, so that it wraps what all other modifiers return
@@ -47,6 +53,7 @@ public final class PayloadModule extends SimpleModule {
 		super.setupModule(context);
 		context.addSerializers(new SealedSerializers());
 		context.addDeserializerModifier(new GetterOnlyCollections());
+		context.addSerializerModifier(new OmittedValues());
 		LegacyTimeSerializers.addTo(context);
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());

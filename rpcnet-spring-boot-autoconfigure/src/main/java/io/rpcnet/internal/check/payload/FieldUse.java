@@ -35,9 +35,9 @@ final class FieldUse extends MethodVisitor {
 	private static final String CONSTRUCTOR = "<init>";
 
 	/** Clocks, counters and random values. */
-	private static final Pattern GENERATOR = Pattern
-		.compile(".*\\.(now|currentTimeMillis|nanoTime|(random|generate)\\w*|next(Id|Int|Long)|incrementAndGet|getAnd\\w+)\\(.*"
-				+ "|java/util/Date\\.<init>\\(\\)V");
+	private static final Pattern GENERATOR = Pattern.compile(
+			".*\\.(now|currentTimeMillis|nanoTime|(random|generate)\\w*|next(Id|Int|Long)|incrementAndGet|getAnd\\w+)\\(.*"
+					+ "|java/util/Date\\.<init>\\(\\)V");
 
 	private final List<Class<?>> classes;
 

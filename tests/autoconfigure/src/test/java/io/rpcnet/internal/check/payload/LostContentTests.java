@@ -56,7 +56,8 @@ class LostContentTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Computing.class, Aliased.class, Box.class, Exception.class, Instant.class, Named.class, Object.class, Serializable.class, Number.class })
+	@ValueSource(classes = { Computing.class, Aliased.class, Box.class, Exception.class, Instant.class, Named.class,
+			Object.class, Serializable.class, Number.class })
 	void whatIsComputedOrArrivesIsNoFinding(Class<?> type) {
 		assertThat(CheckedFormats.findings(type)).isEmpty();
 	}
