@@ -23,15 +23,22 @@ record JacksonFeatures(List<BeanOrigin> beans, Environment environment) {
 			"spring.jackson.serialization.indentoutput=*",
 			"spring.jackson.deserialization.failonunknownproperties=false" };
 
+	private static final String ZONE = "spring.jackson.timezone";
+
 	private static final String CUSTOMIZER = "org.springframework.boot.jackson.autoconfigure.JsonMapperBuilderCustomizer";
 
 	/** Find what RPC calls lose, except modules, which {@code hidden-field} covers. */
 	Stream<Difference> find() {
-		return Stream.concat(
-				properties().map((name) -> Difference.lost(Difference.APPLICATION, keyOf(name), "'%s'".formatted(name),
-						Replacement.SERIALIZATION)),
+		return Stream.concat(properties().map(JacksonFeatures::lost),
 				ownBeans(JacksonFeatures::configuresMapper).map((name) -> Difference.lost(Difference.APPLICATION, name,
 						"the JSON configuration in the bean '%s'".formatted(name), Replacement.SERIALIZATION)));
+	}
+
+	private static Difference lost(String property) {
+		boolean zone = keyOf(property).equals(ZONE);
+		return Difference.lost(Difference.APPLICATION, keyOf(property),
+				(zone ? "for @JsonFormat patterns with a time of day, '%s'" : "'%s'").formatted(property),
+				zone ? Replacement.TIME_ZONE : Replacement.SERIALIZATION);
 	}
 
 	private Stream<String> properties() {
@@ -39,7 +46,9 @@ record JacksonFeatures(List<BeanOrigin> beans, Environment environment) {
 			.stream()
 			.filter((property) -> !PatternMatchUtils.simpleMatch(HARMLESS,
 					keyOf(property.key()) + "=" + property.value()))
-			.map(WrittenProperties.Written::key);
+			.map(WrittenProperties.Written::key)
+			.filter((name) -> !keyOf(name).equals(ZONE)
+					|| !this.environment.containsProperty("rpcnet.serialization.time-zone"));
 	}
 
 	// Environment variables have no dashes, and a key must not depend on the source

@@ -108,6 +108,10 @@ enum Replacement {
 			addFormatters configureMessageConverters extendMessageConverters configureHttpMessageCodecs
 			"""),
 
+	TIME_ZONE(
+			"They use UTC. If the other side expects a local time, set 'rpcnet.serialization.time-zone' on both sides",
+			""),
+
 	FORMAT("The exact value is sent, so round or truncate it if the handler relies on that", ""),
 
 	VERSION("Use @RpcContract(version)", "ApiVersionResolver configureApiVersioning apiversion version"),

@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 class SeparateInterfacesTests {
 
 	private static final String JSON = """
-			application/spring.jackson.timezone                  time-zone.*RpcMapperCustomizer
+			application/spring.jackson.timezone                  with a time of day.*rpcnet.serialization.time-zone
 			application/spring.jackson.defaultpropertyinclusion  RpcMapperCustomizer
 			application/naming                                   JSON configuration
 			""";
