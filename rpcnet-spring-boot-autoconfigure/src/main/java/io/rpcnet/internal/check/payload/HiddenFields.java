@@ -25,6 +25,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.codec.TypeInspector;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
+import io.rpcnet.internal.codec.jackson.PayloadModule;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.Libraries;
 import io.rpcnet.internal.contract.Supertypes;
@@ -45,7 +46,7 @@ final class HiddenFields {
 
 	/** Spring and RpcNet have their own representations of these classes. */
 	private static final String[] MODELS = { "org.springframework.data.*", "org.springframework.http.*",
-			ResolvedTypes.OWN + "*" };
+			PayloadModule.class.getPackageName() + ".*" };
 
 	private static final String ENTITY_PROXY = "org.hibernate.proxy.HibernateProxy";
 
@@ -53,22 +54,28 @@ final class HiddenFields {
 			+ "RPC calls, where a caller that saves what it has loaded then saves the hidden or masked values. "
 			+ "Set it to false if RPC callers may read and set all values";
 
+	private static final String CUSTOMIZER = "Configure RpcNet's mapper in the same way with an RpcMapperCustomizer, "
+			+ "or set 'rpcnet.serialization.apply-modules-and-views' to false if RPC callers may read and set all values";
+
 	private static final Lazy<ObjectMapper> unconfigured = new Lazy<>(JsonMapper::new);
 
 	private final ObjectMapper rpc;
 
 	private final ObjectMapper http;
 
+	private final ConverterMappers converters;
+
 	private final boolean appliesViews;
 
 	private final Set<List<?>> seen = new HashSet<>();
 
 	/** Prepare to check the payloads of the application that has the given one. */
-	HiddenFields(Payload any) {
+	HiddenFields(Payload any, ConverterMappers converters) {
 		ApplicationJackson application = any.application();
 		ObjectMapper bean = application.httpMapper();
 		this.rpc = any.mapper().get();
 		this.http = (bean != null) ? bean : application.withModuleBeans(this.rpc);
+		this.converters = converters;
 		this.appliesViews = application.appliesViews();
 	}
 
@@ -76,9 +83,13 @@ final class HiddenFields {
 		if (PayloadCodecs.isMessage(payload.type()) || (payload.client() && !payload.sent())) {
 			return List.of();
 		}
-		Comparison comparison = new Comparison(payload);
-		comparison.compare(this.rpc.constructType(payload.type()), null, null, 0);
-		return comparison.findings;
+		List<Finding> findings = new ArrayList<>();
+		JavaType type = this.rpc.constructType(payload.type());
+		new Comparison(payload, this.http, findings).compare(type, null, null, 0);
+		for (ObjectMapper mapper : payload.sent() ? this.converters.writing() : this.converters.reading()) {
+			new Comparison(payload, mapper, findings).compare(type, null, null, 0);
+		}
+		return findings;
 	}
 
 	private final class Comparison {
@@ -89,32 +100,33 @@ final class HiddenFields {
 
 		private final ResolvedTypes overHttp;
 
-		private final List<Finding> findings = new ArrayList<>();
+		private final List<Finding> findings;
 
-		private Comparison(Payload payload) {
+		private Comparison(Payload payload, ObjectMapper http, List<Finding> findings) {
 			this.payload = payload;
+			this.findings = findings;
 			this.overRpc = new ResolvedTypes(HiddenFields.this.rpc, payload.sent(),
 					HiddenFields.this.appliesViews ? payload.view() : null);
-			this.overHttp = new ResolvedTypes(HiddenFields.this.http, payload.sent(), payload.view());
+			this.overHttp = new ResolvedTypes(http, payload.sent(), payload.view());
 		}
 
 		private void compare(JavaType declared, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp,
 				int depth) {
-			if (depth > MAX_DEPTH || !HiddenFields.this.seen.add(Arrays.asList(declared, this.payload.view(),
-					this.payload.sent(), (inRpc != null) ? inRpc.getMember() : null))) {
+			if (depth > MAX_DEPTH || !HiddenFields.this.seen
+				.add(Arrays.asList(declared, this.overHttp, (inRpc != null) ? inRpc.getMember() : null))) {
 				return;
 			}
 			JavaType type = DeclaredType.innermost(declared);
 			Class<?> raw = type.getRawClass();
 			try {
-				if (FileTypes.isFile(raw) || PatternMatchUtils.simpleMatch(MODELS, raw.getName())) {
-					compareTypeArguments(type, depth);
-				}
-				else if (inRpc == null && isConverted(declared, null, null)) {
+				boolean model = FileTypes.isFile(raw) || PatternMatchUtils.simpleMatch(MODELS, raw.getName());
+				if (!model && inRpc == null && isConverted(declared, null, null)) {
 					report(raw, "values");
 				}
-				else if (raw.isPrimitive() || Libraries.contain(raw)) {
-					compareTypeArguments(type, depth);
+				else if (model || raw.isPrimitive() || Libraries.contain(raw)) {
+					type.getBindings()
+						.getTypeParameters()
+						.forEach((content) -> compare(content, null, null, depth + 1));
 				}
 				else {
 					compareProperties(type, inRpc, inHttp, depth);
@@ -124,10 +136,6 @@ final class HiddenFields {
 				// One of the mappers cannot handle the type at all
 				logger.debug("Cannot compare the fields of {}", type, ex);
 			}
-		}
-
-		private void compareTypeArguments(JavaType type, int depth) {
-			type.getBindings().getTypeParameters().forEach((content) -> compare(content, null, null, depth + 1));
 		}
 
 		private void compareProperties(JavaType type, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp,
@@ -157,7 +165,7 @@ final class HiddenFields {
 			Class<?> subclass = this.payload.subclass();
 			boolean own = subclass != null && !Proxy.isProxyClass(subclass)
 					&& Supertypes.all(subclass).map(Class::getName).noneMatch(ENTITY_PROXY::equals);
-			return own ? HiddenFields.this.http.constructType(subclass) : type;
+			return own ? this.overHttp.mapper().constructType(subclass) : type;
 		}
 
 		private boolean isConverted(JavaType type, @Nullable BeanProperty inRpc, @Nullable BeanProperty inHttp) {
@@ -188,9 +196,10 @@ final class HiddenFields {
 				String format = this.payload.sent()
 						? "Calls to '%s' include %s of %s, which the application hides or replaces over HTTP. %s"
 						: "Callers of '%s' can set %s of %s, which the application ignores or converts over HTTP. %s";
+				// The property applies beans, but not the configuration of a converter
+				boolean choice = !HiddenFields.this.appliesViews && this.overHttp.mapper() == HiddenFields.this.http;
 				this.findings.add(Finding.error(StartupWarning.HIDDEN_FIELD, type.getName(),
-						format.formatted(this.payload.route(), content, type.getName(), HiddenFields.this.appliesViews
-								? "Configure RpcNet's mapper in the same way with an RpcMapperCustomizer" : CHOICE)));
+						format.formatted(this.payload.route(), content, type.getName(), choice ? CHOICE : CUSTOMIZER)));
 			}
 		}
 

@@ -3,6 +3,7 @@ package io.rpcnet.internal.check.payload;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -52,6 +53,8 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 	private final Set<Finding> findings = new LinkedHashSet<>();
 
 	private volatile @Nullable Mappers mappers;
+
+	private volatile @Nullable ConverterMappers converters;
 
 	private volatile boolean started;
 
@@ -131,7 +134,7 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 		for (Payload payload : this.inspected) {
 			if (isCompared(payload)) {
 				if (this.hiddenFields == null) {
-					this.hiddenFields = new HiddenFields(payload);
+					this.hiddenFields = newHiddenFields(payload);
 				}
 				this.findings.addAll(this.hiddenFields.check(payload));
 			}
@@ -152,13 +155,19 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 			return null;
 		}
 		// New instances, because an event loop must not wait for another check
-		List<Finding> hidden = isCompared(payload) ? new HiddenFields(payload).check(payload) : List.of();
+		List<Finding> hidden = isCompared(payload) ? newHiddenFields(payload).check(payload) : List.of();
 		List<Finding> ignored = mappers().jackson2() ? new Jackson2Annotations(true).check(payload) : List.of();
 		return Stream.concat(hidden.stream(), ignored.stream())
 			.filter((each) -> each.severity() == Severity.ERROR && !this.warnings.ignores(each.id(), each.subject()))
 			.map(Finding::message)
 			.findFirst()
 			.orElse(null);
+	}
+
+	private HiddenFields newHiddenFields(Payload any) {
+		ConverterMappers known = Objects.requireNonNullElseGet(this.converters, () -> ConverterMappers.of(this.beans));
+		this.converters = known;
+		return new HiddenFields(any, known);
 	}
 
 	private boolean needsJackson(Payload payload) {
@@ -173,7 +182,8 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 	private Mappers mappers() {
 		Mappers known = this.mappers;
 		if (known == null) {
-			known = new Mappers(has(JsonMapper.class.getName(), JacksonModule.class.getName()), has(JACKSON_2));
+			known = new Mappers(has(JsonMapper.class.getName(), JacksonModule.class.getName(), ConverterMappers.MVC,
+					ConverterMappers.WEBFLUX), has(JACKSON_2));
 			this.mappers = known;
 		}
 		return known;
@@ -186,7 +196,7 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 	/**
 	 * The beans that may hide values over HTTP.
 	 *
-	 * @param configured whether there is a mapper or a module of Jackson 3
+	 * @param configured whether there is a web stack, a mapper or a module
 	 * @param jackson2 whether there is a mapper of Jackson 2
 	 */
 	private record Mappers(boolean configured, boolean jackson2) {

@@ -6,6 +6,7 @@ import java.time.temporal.TemporalAmount;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
+import java.util.Collections;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
@@ -16,6 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIdentityReference;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import tools.jackson.databind.AnnotationIntrospector;
@@ -38,7 +40,6 @@ import tools.jackson.databind.ser.std.NullSerializer;
 import io.rpcnet.internal.codec.jackson.PayloadModule;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
-import io.rpcnet.internal.codec.jackson.support.Libraries;
 
 /**
  * Tells how a mapper writes or reads types, after it has applied all its configuration.
@@ -48,9 +49,6 @@ import io.rpcnet.internal.codec.jackson.support.Libraries;
  * @param view the active JSON view, or null
  */
 record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> view) {
-
-	/** The package of RpcNet's own serializers. */
-	static final String OWN = PayloadModule.class.getPackageName() + ".";
 
 	/** What applies to all values of one of these types is a format, not a mask. */
 	private static final List<Class<?>> FORMATTED = List.of(Number.class, Boolean.class, Enum.class, UUID.class,
@@ -158,7 +156,7 @@ record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> vi
 
 	static boolean mayHide(Object conversion) {
 		return !(conversion instanceof Class<?> type) || type == NullSerializer.class
-				|| !(Libraries.contain(type) || type.getName().startsWith(OWN));
+				|| !PayloadModule.isStandard(type);
 	}
 
 	private void addAnnotated(BeanProperty place, List<@Nullable Object> found) {
@@ -178,6 +176,10 @@ record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> vi
 						annotations.findContentDeserializer(config, member),
 						annotations.findKeyDeserializer(config, member));
 		handlers.forEach((each) -> found.add((each == null || each instanceof Class) ? each : each.getClass()));
+		if (this.writing) {
+			JsonInclude.Value inclusion = place.findPropertyInclusion(config, place.getType().getRawClass());
+			Collections.addAll(found, inclusion.getValueFilter(), inclusion.getContentFilter());
+		}
 		found.add(annotations.findFilterId(config, member));
 		found.add(member.getAnnotation(JsonIdentityReference.class));
 		if (place.getType().isMapLikeType()) {

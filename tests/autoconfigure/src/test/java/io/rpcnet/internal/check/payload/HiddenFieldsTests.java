@@ -70,6 +70,7 @@ class HiddenFieldsTests {
 
 	static Stream<JacksonModule> hidingModules() {
 		return Stream.of(HIDING, new SimpleModule().setMixInAnnotation(Customer.class, MaskedCards.class),
+				new SimpleModule().setMixInAnnotation(Customer.class, FilteredHash.class),
 				new SimpleModule().addSerializer(Customer.class, new Mask()),
 				new SimpleModule().addSerializer(String.class, new Mask()),
 				changing("passwordHash", MaskingWriter::new), changing("passwordHash", HiddenFieldsTests::masked),
@@ -257,6 +258,13 @@ class HiddenFieldsTests {
 
 	@JsonIgnoreProperties("passwordHash")
 	interface WithoutHash {
+
+	}
+
+	interface FilteredHash {
+
+		@JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = Sanitizer.class)
+		String passwordHash();
 
 	}
 

@@ -1,0 +1,138 @@
+package io.rpcnet.web;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.http.codec.CodecCustomizer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.http.codec.ServerCodecConfigurer;
+import org.springframework.http.codec.json.JacksonJsonDecoder;
+import org.springframework.http.codec.json.JacksonJsonEncoder;
+import org.springframework.http.converter.HttpMessageConverters;
+import org.springframework.http.converter.json.JacksonJsonHttpMessageConverter;
+import org.springframework.web.reactive.config.WebFluxConfigurer;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcService;
+import io.rpcnet.codec.RpcMapperCustomizer;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+
+/**
+ * Tests that {@code hidden-field} covers the mappers of HTTP message converters and
+ * codecs, which are no beans.
+ */
+class ConverterMappersTests {
+
+	private static final JsonMapper hiding = JsonMapper.builder().addMixIn(User.class, WithoutHash.class).build();
+
+	@RegisterExtension
+	private final NodesExtension nodes = NodesExtension.standalone().webServer();
+
+	@Test
+	void converterBeanThatHidesAValuePreventsTheStartup() throws ClassNotFoundException {
+		hiddenValuePreventsTheStartup("ConverterBean", "servlet", "include");
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@CsvSource({ "Configurer, servlet, can set", "Encoder, reactive, include", "Decoder, reactive, can set" })
+	void hiddenValuePreventsTheStartup(String name, String stack, String message) throws ClassNotFoundException {
+		Class<?> configuration = Class.forName(getClass().getName() + "$" + name);
+		assertThatRuntimeException().isThrownBy(() -> start(configuration, stack))
+			.havingRootCause()
+			.withMessageContainingAll(message + " the fields [hash]", "RpcMapperCustomizer",
+					"[hidden-field:" + User.class.getName());
+	}
+
+	@Test
+	@Tag("slow")
+	void customizerThatHidesTheSameValueIsAccepted() {
+		assertThatNoException().isThrownBy(() -> start(Customized.class, "servlet"));
+	}
+
+	private void start(Class<?> configuration, String stack) {
+		this.nodes.start(Service.class, (builder) -> builder.sources(configuration),
+				"--rpcnet.warnings.ignore=bypassed-filter-chain", "--spring.main.web-application-type=" + stack);
+	}
+
+	@RpcContract(name = "Users")
+	public interface Users {
+
+		User save(User user);
+
+	}
+
+	public record User(String name, String hash) {
+	}
+
+	@JsonIgnoreProperties("hash")
+	interface WithoutHash {
+
+	}
+
+	@RpcService
+	@EnableAutoConfiguration
+	static class Service implements Users {
+
+		@Override
+		public User save(User user) {
+			return user;
+		}
+
+	}
+
+	static class ConverterBean {
+
+		@Bean
+		JacksonJsonHttpMessageConverter converter() {
+			return new JacksonJsonHttpMessageConverter(hiding);
+		}
+
+	}
+
+	static class Customized extends ConverterBean {
+
+		@Bean
+		RpcMapperCustomizer customizer() {
+			return (builder) -> builder.addMixIn(User.class, WithoutHash.class);
+		}
+
+	}
+
+	static class Configurer implements WebMvcConfigurer {
+
+		@Override
+		public void configureMessageConverters(HttpMessageConverters.ServerBuilder converters) {
+			converters.addCustomConverter(new JacksonJsonHttpMessageConverter(hiding));
+		}
+
+	}
+
+	static class Encoder {
+
+		@Bean
+		CodecCustomizer codecs() {
+			return (codecs) -> codecs.customCodecs().register(new JacksonJsonEncoder(hiding));
+		}
+
+	}
+
+	static class Decoder implements WebFluxConfigurer {
+
+		@Override
+		public void configureHttpMessageCodecs(ServerCodecConfigurer codecs) {
+			codecs.defaultCodecs().jacksonJsonDecoder(new JacksonJsonDecoder(hiding));
+		}
+
+	}
+
+}
