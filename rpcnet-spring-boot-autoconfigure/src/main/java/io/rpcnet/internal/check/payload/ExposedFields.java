@@ -39,7 +39,10 @@ record ExposedFields(Class<?> type, @Nullable Member creator, List<? extends Mem
 	private static final String[] TOOLS = { "java.util.concurrent.locks.*", "java.util.concurrent.Semaphore", "*Logger",
 			"*.Log", "java.time.Clock", "java.text.Format", "java.beans.*" };
 
-	/** The simple names of annotations for fields that a framework maintains. */
+	/**
+	 * The simple names of annotations for fields that a framework maintains. Most callers
+	 * need no version, and JPA rejects an entity that comes back with an older one.
+	 */
 	private static final Set<String> MANAGED = Set.of("Version", "Transient", "Autowired");
 
 	/** Return whether the receiver's object may have another value in a field. */

@@ -54,12 +54,15 @@ final class LostContent {
 
 	private final ObjectMapper mapper;
 
+	private final ResolvedTypes writing;
+
 	private final Set<Object> seen = new HashSet<>();
 
 	private final List<Finding> findings = new ArrayList<>();
 
 	LostContent(ObjectMapper mapper) {
 		this.mapper = mapper;
+		this.writing = new ResolvedTypes(mapper, true, null);
 	}
 
 	/** Check the types of a payload that no earlier one has used in the same way. */
@@ -109,9 +112,7 @@ final class LostContent {
 					.findJsonValueAccessor();
 				content.add((value != null) ? value.getType() : null);
 				if (value == null && type.isContainerType()
-						&& new ResolvedTypes(this.mapper, true, null).handlers(type, null, true)
-							.stream()
-							.noneMatch(ResolvedTypes::mayHide)) {
+						&& this.writing.handlers(type, null, true).stream().noneMatch(ResolvedTypes::mayHide)) {
 					checkContainer(raw);
 				}
 			}
@@ -182,8 +183,7 @@ final class LostContent {
 		else if (!Projections.createsProxies(found)) {
 			return;
 		}
-		ResolvedTypes resolved = new ResolvedTypes(this.mapper, true, null);
-		arriving.removeIf(resolved::isAnnotatedWithHandler);
+		arriving.removeIf(this.writing::isAnnotatedWithHandler);
 		// EntityModel has such a map, whose types the application cannot change
 		arriving.removeIf((property) -> property instanceof AnyGetterWriter && Contract.isOfFramework(raw));
 		arriving.forEach((property) -> content.add(property.getType()));

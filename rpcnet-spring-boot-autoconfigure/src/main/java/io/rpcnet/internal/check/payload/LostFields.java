@@ -211,8 +211,17 @@ final class LostFields {
 
 	private void checkInaccessible(Losses lost) {
 		for (Field field : this.unset) {
-			if (FieldNames.isContent(field) && !ExcludedFields.isExcluded(this.bean, field)
-					&& this.written.values().stream().noneMatch((property) -> use(property).hasInput(field))) {
+			if (!FieldNames.isContent(field) || ExcludedFields.isExcluded(this.bean, field)) {
+				continue;
+			}
+			if (Modifier.isPublic(field.getModifiers())
+					&& !field.equals(ReflectionUtils.findField(this.type, field.getName()))) {
+				lost.add(field.getName(),
+						"a subclass shadows the public field of %s. Remove or rename one of the fields"
+							.formatted(field.getDeclaringClass().getSimpleName()),
+						true);
+			}
+			else if (this.written.values().stream().noneMatch((property) -> use(property).hasInput(field))) {
 				lost.add(field.getName(),
 						"there is neither a getter nor a setter. "
 								+ "Add @JsonProperty to the field, or @JsonIgnore if the receiver does not need it",

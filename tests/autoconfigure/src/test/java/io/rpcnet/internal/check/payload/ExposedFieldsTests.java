@@ -1,5 +1,7 @@
 package io.rpcnet.internal.check.payload;
 
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -8,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
@@ -29,7 +32,7 @@ class ExposedFieldsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Entity.class, Hashed.class, Indexed.class })
+	@ValueSource(classes = { Entity.class, Versioned.class, Hashed.class, Indexed.class })
 	void otherFieldIsAWarning(Class<?> type) {
 		assertThat(CheckedFormats.text(CheckedFormats.findings(type))).startsWith("WARNING").doesNotContain("ERROR");
 	}
@@ -39,6 +42,24 @@ class ExposedFieldsTests {
 			Untouchable.class })
 	void fieldThatIsSentExcludedOrComputedIsNoFinding(Class<?> type) {
 		assertThat(CheckedFormats.findings(type)).isEmpty();
+	}
+
+	@Test
+	void shadowedPublicFieldIsAnError() {
+		assertThat(CheckedFormats.text(CheckedFormats.findings(Shadowing.class))).startsWith("ERROR")
+			.contains("'sent', because a subclass shadows the public field of Shadowed");
+	}
+
+	public static class Shadowed {
+
+		public String sent;
+
+	}
+
+	public static class Shadowing extends Shadowed {
+
+		public String sent;
+
 	}
 
 	public static class Fluent {
@@ -84,6 +105,27 @@ class ExposedFieldsTests {
 		public String name;
 
 		private long version;
+
+	}
+
+	public static class Versioned {
+
+		public String name;
+
+		@Version
+		private long version;
+
+		Versioned() {
+		}
+
+		Versioned(long version) {
+			this.version = version;
+		}
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@interface Version {
 
 	}
 

@@ -338,6 +338,25 @@ final class RandomClasses {
 			}
 		},
 
+		SPARSE {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "@JsonInclude(JsonInclude.Include.NON_EMPTY) " + RECORD.write(name, properties, other);
+			}
+		},
+
+		INITIALIZED {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return """
+						@JsonInclude(JsonInclude.Include.NON_NULL) public static class %s { %s public String text = "a";
+						@JsonInclude(JsonInclude.Include.NON_DEFAULT) public boolean enabled = true;
+						@JsonInclude(JsonInclude.Include.NON_DEFAULT) public Integer limit = 5;
+						@JsonInclude(JsonInclude.Include.NON_ABSENT) public Optional<String> note; }""".formatted(name,
+						fields("public ", properties));
+			}
+		},
+
 		LIST {
 			@Override
 			String write(String name, List<Property> properties, String other) {
@@ -369,6 +388,14 @@ final class RandomClasses {
 				return BEAN.write(name, properties, other)
 					.replaceFirst("\\{",
 							"{ private final UUID key = UUID.randomUUID(); public UUID getKey() { return this.key; }");
+			}
+		},
+
+		SHADOWING {
+			@Override
+			String write(String name, List<Property> properties, String other) {
+				return "public static class %1$sBase { %2$s } public static class %1$s extends %1$sBase { %2$s }"
+					.formatted(name, fields("public ", properties));
 			}
 		},
 
