@@ -22,7 +22,12 @@
  * <li>An enum constant that the receiver lacks fails the call, unless its enum has a
  * {@code @JsonEnumDefaultValue}. In a business error, the caller then gets the
  * {@code RpcException} instead of the declared exception.</li>
- * <li>The primitive variants of {@code Optional} are supported.</li>
+ * <li>The primitive variants of {@code Optional} are supported. A null {@code Optional}
+ * arrives empty.</li>
+ * <li>{@code @JsonInclude} omits no empty or default value, and omits null only if a new
+ * object has null there. Its {@code CUSTOM} and {@code content} rules and the
+ * {@code isEmpty} method of your own serializer still omit values. Responses over HTTP
+ * follow all rules.</li>
  * <li>A number may be sent as a string, such as {@code "3"}.</li>
  * <li>An empty string for a number or {@code boolean}, or a date with a time for a
  * {@code LocalDate} or {@code LocalTime}, fails with INVALID_ARGUMENT.</li>
@@ -84,9 +89,10 @@
  * <p>
  * The application fails to start if a field would not arrive, although a constructor
  * parameter, a setter or an accessor exposes it. That applies to the sender if the field
- * has no getter, and to the receiver if it cannot set the field. Other fields that would
- * not arrive cause a warning, except for locks, loggers and constants. So do types that
- * Jackson cannot read or write. Reading such a value fails the call with INTERNAL.
+ * has no getter, and to the receiver if it cannot set the field. It also applies to a
+ * public field that a subclass shadows. A {@code @Version} field and other fields that
+ * would not arrive cause a warning, except for locks, loggers and constants. So do types
+ * that Jackson cannot read or write. Reading such a value fails the call with INTERNAL.
  * <p>
  * If a sealed type has its own {@code @JsonTypeInfo} or serializer, that is used instead
  * of the {@code @type} property, but {@code @JsonTypeInfo} with class names is rejected
@@ -112,6 +118,8 @@
  * {@code nextPageable()} keeps the order. An omitted or null {@code Pageable} arrives as
  * the first page, with the default page size of controllers, and such a {@code Sort} as
  * unsorted. A {@code Pageable} above the limit fails with INVALID_ARGUMENT.
+ * {@code JpaSort.unsafe} arrives as a plain {@code Sort}, because a caller must not be
+ * able to insert expressions into a query.
  * <h2>Simple records</h2>
  * <p>
  * In CBOR, simple records are serialized without Jackson, which is faster and gives the
