@@ -39,6 +39,10 @@ final class FieldUse extends MethodVisitor {
 			".*\\.(now|currentTimeMillis|nanoTime|(random|generate)\\w*|next(Id|Int|Long)|incrementAndGet|getAnd\\w+)\\(.*"
 					+ "|java/util/Date\\.<init>\\(\\)V");
 
+	/** A static method that returns such a type from nothing is taken for a generator. */
+	private static final Pattern ID_OR_TIME = Pattern
+		.compile("\\(\\)(J|Ljava/(lang/(String|Long)|util/(UUID|Date)|time/(Instant|\\w*Date\\w*));)");
+
 	private final List<Class<?>> classes;
 
 	private final Set<String> visited = new HashSet<>();
@@ -192,7 +196,8 @@ final class FieldUse extends MethodVisitor {
 
 	@Override
 	public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-		if (GENERATOR.matcher(owner + "." + name + descriptor).matches()) {
+		if (GENERATOR.matcher(owner + "." + name + descriptor).matches()
+				|| (opcode == Opcodes.INVOKESTATIC && ID_OR_TIME.matcher(descriptor).matches())) {
 			this.origins.add(this.generated);
 		}
 		this.callsOthers |= !isOwn(owner) && !(name.equals(CONSTRUCTOR) && descriptor.equals("()V"));

@@ -42,6 +42,7 @@ class LostContentTests {
 			MisnamedGetter   | ERROR   | 'count', because there is no getter
 			Account          | ERROR   | without 'pageSize', because there is no getter
 			Generated        | ERROR   | without 'id', because
+			Issued           | ERROR   | without 'number', because
 			Assigned         | ERROR   | without 'number', because
 			SameLabel        | ERROR   | arrive as null or as another constant
 			Numbered         | WARNING | such as A, are not read back
@@ -250,6 +251,20 @@ class LostContentTests {
 	}
 
 	record Days(BitSet open) {
+
+	}
+
+	public static class Issued {
+
+		private final String number = create();
+
+		private static String create() {
+			return "A" + UUID.randomUUID();
+		}
+
+		public String getNumber() {
+			return this.number;
+		}
 
 	}
 
