@@ -132,7 +132,7 @@ public final class PeerIdentityPolicy {
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (applications.size() > 1 && this.reported.add(contract)) {
 			logger.warn(
-					"The applications {} all export the contract '{}', so they share its calls. If they are different "
+					"The applications {} all export the contract '{}'. If they are different "
 							+ "services, rename one with @RpcContract(name = …). To choose the nodes that may serve it, "
 							+ "set '{}.peer-identities'",
 					Printable.text(applications), Printable.text(contract),

@@ -3,12 +3,9 @@ package io.rpcnet.internal.contract;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import java.util.zip.CRC32;
 
 import org.jspecify.annotations.Nullable;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.stereotype.Controller;
 
 /**
  * Detects a caller whose interface has the right route, but another meaning.
@@ -39,18 +36,15 @@ public final class CallerSignature {
 
 	/**
 	 * Prepare the comparisons for an exported method.
-	 * @param contract the type of the contract
-	 * @param service the class of the service, not of a proxy
+	 * @param contract the interface or class of the contract
 	 */
-	public CallerSignature(Class<?> contract, ContractMethod method, Class<?> service) {
-		// The callers of a class or of a controller have their own interfaces
-		boolean shared = contract.isInterface() && !AnnotatedElementUtils.hasAnnotation(service, Controller.class);
-		List<String> declared = names(method);
-		this.type = shared ? typeHash(contract) : 0;
-		this.names = declared;
-		this.prefixes = IntStream.rangeClosed(2, declared.size())
-			.mapToLong((count) -> parameterHashes(declared.subList(0, count)))
-			.toArray();
+	public CallerSignature(Class<?> contract, ContractMethod method) {
+		this.type = typeHash(contract);
+		this.names = names(method);
+		this.prefixes = new long[Math.max(0, this.names.size() - 1)];
+		for (int i = 0; i < this.prefixes.length; i++) {
+			this.prefixes[i] = parameterHashes(this.names.subList(0, i + 2));
+		}
 	}
 
 	/** Return what a typed client sends, which is 0 if there is nothing to compare. */
@@ -83,7 +77,7 @@ public final class CallerSignature {
 		return value & ((1L << bits) - 1);
 	}
 
-	/** Return whether the caller has another unnamed interface with this simple name. */
+	/** Return whether both sides have unnamed types that share only their simple name. */
 	public boolean isOtherInterface(long sent) {
 		long other = sent >>> PARAMETER_BITS;
 		return other != 0 && this.type != 0 && other != this.type;

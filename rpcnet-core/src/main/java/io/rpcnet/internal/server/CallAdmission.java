@@ -112,7 +112,7 @@ final class CallAdmission {
 	}
 
 	private String namesake(String contract) {
-		return ("The caller and %1$s have different interfaces with the simple name '%2$s'. "
+		return ("The caller and %1$s have different types with the simple name '%2$s'. "
 				+ "If they are different contracts, give each a unique name with @RpcContract(name = …). "
 				+ "If one is a copy of the other, or has moved, add @RpcContract(name = \"%2$s\") to it.")
 			.formatted(node(), contract);

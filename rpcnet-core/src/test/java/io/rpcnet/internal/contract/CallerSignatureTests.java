@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class CallerSignatureTests {
 
-	private final CallerSignature server = server(Bank.class, Object.class);
+	private final CallerSignature server = server(Bank.class);
 
 	// Nodes of different versions compare these values
 	@Test
@@ -30,25 +30,24 @@ class CallerSignatureTests {
 	}
 
 	@Test
-	void onlyUnnamedInterfacesAreCompared() {
+	void onlyUnnamedContractsAreCompared() {
 		assertThat(this.server.isOtherInterface(sent(Swapped.class))).isTrue();
 		assertThat(this.server.isOtherInterface(sent(Bank.class))).isFalse();
 		assertThat(this.server.isOtherInterface(sent(Named.class))).isFalse();
-		assertThat(server(Named.class, Object.class).isOtherInterface(sent(Bank.class))).isFalse();
+		assertThat(server(Named.class).isOtherInterface(sent(Bank.class))).isFalse();
 	}
 
 	@Test
-	void classesAndControllersAcceptAnyInterface() {
-		assertThat(server(Teller.class, Object.class).isOtherInterface(sent(Swapped.class))).isFalse();
-		assertThat(server(Bank.class, Teller.class).isOtherInterface(sent(Swapped.class))).isFalse();
-		assertThat(server(Bank.class, Teller.class).expectedOrder(sent(Swapped.class))).isNotNull();
+	void classIsComparedWithUnnamedCallers() {
+		assertThat(server(Teller.class).isOtherInterface(sent(Bank.class))).isTrue();
+		assertThat(server(Teller.class).isOtherInterface(sent(Named.class))).isFalse();
 	}
 
 	@Test
 	void otherOrderIsFoundAlthoughTheServerHasAppendedAParameter() {
 		assertThat(this.server.expectedOrder(sent(Swapped.class))).containsExactly("from", "to", "cents");
 		assertThat(this.server.expectedOrder(sent(Earlier.class))).isNull();
-		assertThat(server(Earlier.class, Object.class).expectedOrder(sent(Bank.class))).isNull();
+		assertThat(server(Earlier.class).expectedOrder(sent(Bank.class))).isNull();
 	}
 
 	@Test
@@ -67,13 +66,13 @@ class CallerSignatureTests {
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { directory.toUri().toURL() })) {
 			Class<?> nameless = loader.loadClass("Bank");
 			assertThat(this.server.expectedOrder(sent(nameless))).isNull();
-			assertThat(server(nameless, Object.class).expectedOrder(sent(Bank.class))).isNull();
+			assertThat(server(nameless).expectedOrder(sent(Bank.class))).isNull();
 			assertThat(this.server.isOtherInterface(sent(nameless))).isTrue();
 		}
 	}
 
-	private static CallerSignature server(Class<?> contract, Class<?> service) {
-		return new CallerSignature(contract, Contract.of(contract).methods().get(0), service);
+	private static CallerSignature server(Class<?> contract) {
+		return new CallerSignature(contract, Contract.of(contract).methods().get(0));
 	}
 
 	private static long sent(Class<?> contract) {

@@ -16,6 +16,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.stereotype.Controller;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.service.annotation.PostExchange;
 import reactor.core.publisher.Flux;
 
 import io.rpcnet.NodesExtension;
@@ -60,6 +63,8 @@ class CallerSignatureCallTests {
 
 	private static String director;
 
+	private static String bankAddress;
+
 	private static Map<Path, ConfigurableApplicationContext> callers;
 
 	@RegisterExtension
@@ -68,7 +73,9 @@ class CallerSignatureCallTests {
 
 	@BeforeAll
 	static void start() {
-		nodes.join("bank", nodes.start(BankService.class), Map.of(), "Accounts");
+		ConfigurableApplicationContext bank = nodes.start(BankService.class);
+		bankAddress = address(bank);
+		nodes.join("bank", bank, Map.of(), "Accounts");
 		nodes.join("forum", nodes.start(ForumService.class), Map.of(), "Accounts");
 		nodes.join("payments", nodes.start(PaymentService.class, issuer.settings()[0], issuer.settings()[1],
 				"--rpcnet.security.default-rule=permit"), Map.of(), "Payments");
@@ -113,6 +120,15 @@ class CallerSignatureCallTests {
 			.withMessageContaining("@RpcContract(name = \"Accounts\")")
 			.returns(RpcStatus.UNIMPLEMENTED, RpcException::status);
 		assertThat(executed).isEmpty();
+	}
+
+	@Test
+	void namedHttpInterfaceCallsAControllerWithAnotherInterface() {
+		AccountClient client = outside
+			.start(Plain.class, "--rpcnet.client.contracts.Accounts.addresses=" + bankAddress)
+			.getBean(RpcClientFactory.class)
+			.create(AccountClient.class);
+		assertThat(client.delete(1)).isEqualTo("bank");
 	}
 
 	@Test
@@ -213,6 +229,14 @@ class CallerSignatureCallTests {
 
 	}
 
+	@RpcContract(name = "Accounts")
+	interface AccountClient {
+
+		@PostExchange("/delete")
+		String delete(@RequestParam int id);
+
+	}
+
 	interface Listing extends Accounts {
 
 		Flux<String> list();
@@ -238,6 +262,7 @@ class CallerSignatureCallTests {
 	}
 
 	@RpcService
+	@Controller
 	@EnableAutoConfiguration
 	static class BankService implements Bank.Accounts {
 

@@ -126,7 +126,7 @@ public final class ClusterChecks {
 			}
 		}
 		owners.values().removeIf((applications) -> applications.size() == 1);
-		String note = "The applications %s all export the contract '%s'. They share its calls, unless "
+		String note = "The applications %s all export the contract '%s'. They may share its calls, unless "
 				+ "callers and directors set its 'peer-identities'.";
 		return owners.entrySet().stream().map((shared) -> note.formatted(shared.getValue(), shared.getKey())).toList();
 	}

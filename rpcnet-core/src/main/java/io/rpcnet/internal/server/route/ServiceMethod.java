@@ -96,7 +96,7 @@ public final class ServiceMethod {
 			List<PayloadCodec> formats, ListedErrors listed, Scheduler handlers, CallMonitor monitor) {
 		this.method = method;
 		this.version = contract.version();
-		this.signature = new CallerSignature(contract.type(), method, AopUtils.getTargetClass(service));
+		this.signature = new CallerSignature(contract.type(), method);
 		this.service = service;
 		this.mayBlock = !nonBlocking && !method.result().style().isReactive();
 		this.handle = handle(method.javaMethod(), service);
