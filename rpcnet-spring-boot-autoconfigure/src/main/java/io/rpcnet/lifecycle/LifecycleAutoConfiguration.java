@@ -29,6 +29,7 @@ import org.springframework.context.annotation.Import;
 import io.rpcnet.client.RpcClientAutoConfiguration;
 import io.rpcnet.cluster.ClusterAutoConfiguration;
 import io.rpcnet.cluster.ClusterMembership;
+import io.rpcnet.internal.check.service.ReadinessGroupCheck;
 import io.rpcnet.internal.cluster.metadata.OwnNode;
 import io.rpcnet.internal.condition.ConditionalOnRpcNode;
 import io.rpcnet.internal.condition.ConditionalOnRpcServer;

@@ -3,8 +3,8 @@ package io.rpcnet.security;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 import org.springframework.util.PatternMatchUtils;
 
@@ -18,7 +18,6 @@ import io.rpcnet.internal.security.RuleSettings;
 import io.rpcnet.internal.settings.ApplicationProperties;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.internal.settings.JwtProperties;
-import io.rpcnet.settings.StartupCheckAutoConfiguration;
 
 /**
  * Auto-configuration of the access rules that authorize calls.
@@ -28,12 +27,13 @@ import io.rpcnet.settings.StartupCheckAutoConfiguration;
 @AutoConfiguration
 @ConditionalOnRpcServer
 @EnableConfigurationProperties(SecurityProperties.class)
-@Import(StartupCheckAutoConfiguration.class)
 public final class AccessRulesAutoConfiguration {
 
 	@Bean
 	AccessRules rpcAccessRules(SecurityProperties properties, Environment environment,
-			ConfigurableListableBeanFactory beans, StartupCheckRunner checks) {
+			ConfigurableApplicationContext application) {
+		ConfigurableListableBeanFactory beans = application.getBeanFactory();
+		StartupCheckRunner checks = new StartupCheckRunner(application);
 		RuleSettings settings = RuleSettings.read(properties, environment,
 				ApplicationProperties.readBy(beans, SecurityProperties.class));
 		String[] offered = BoundProperties.list("rpcnet.http.contracts", environment).toArray(String[]::new);

@@ -1,25 +1,13 @@
 package io.rpcnet.service;
 
-import java.lang.reflect.AnnotatedElement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ReflectionUtils;
 
 import io.rpcnet.internal.check.migration.ExportedController;
-import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.ResultStyle;
-import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.HandlerScope;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -32,8 +20,6 @@ import io.rpcnet.internal.server.route.ServiceMethod;
  * @param entityManager creates the scope, or returns null without a unique factory
  */
 record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> entityManager) {
-
-	private static final Logger logger = LoggerFactory.getLogger(RpcServiceAutoConfiguration.class);
 
 	private static final String PROPERTY = "rpcnet.server.handlers.open-entity-manager";
 
@@ -55,29 +41,8 @@ record HandlerScopeReader(boolean openInView, Supplier<@Nullable HandlerScope> e
 							+ "as from spring-boot-starter-data-jpa. Declare one, or set the property to false.");
 		}
 		contracts.stream().flatMap(routes::methods).forEach(ServiceMethod::enableScope);
-		routes.applicationMethods().forEach(HandlerScopeReader::warnIfLazy);
+
 		return scope;
-	}
-
-	private static void warnIfLazy(ServiceMethod handler) {
-		ContractMethod method = handler.contractMethod();
-		boolean coverable = handler.mayBlock() && method.result().style() == ResultStyle.PLAIN;
-		if (!(coverable && handler.isScoped()) && PayloadCodecs.classesIn(Stream.ofNullable(method.resultType()))
-			.anyMatch(HandlerScopeReader::isLazy)) {
-			StartupWarning.LAZY_ENTITY.reportFor(method.service(), logger,
-					"'{}' returns entities with lazy associations, so calls will fail unless the handler loads them. Return records, or {}",
-					method.route(),
-					coverable ? "set '" + PROPERTY + "' to true" : "a plain value or a List from a blocking handler");
-		}
-	}
-
-	private static boolean isLazy(Class<?> type) {
-		List<AnnotatedElement> members = new ArrayList<>(List.of(type.getMethods()));
-		ReflectionUtils.doWithFields(type, members::add);
-		return members.stream()
-			.filter((member) -> !member.isAnnotationPresent(JsonIgnore.class))
-			.flatMap((member) -> MergedAnnotations.from(member).stream())
-			.anyMatch((annotation) -> annotation.getValue("fetch").map(String::valueOf).orElse("").equals("LAZY"));
 	}
 
 }

@@ -15,6 +15,7 @@ import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.check.service.ServiceChecks;
 import io.rpcnet.internal.context.CallerContexts;
 import io.rpcnet.internal.context.SecurityContexts;
 import io.rpcnet.internal.context.SpringSecurityContexts;
@@ -42,8 +43,6 @@ import io.rpcnet.internal.settings.OptionalBeans;
  */
 record ServerRuntimeFactory(RouteTable routes, ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates,
 		ObjectProvider<ClusterMembership> membership, ConfigurableListableBeanFactory beans) {
-
-	private static final String IN_VIEW = "org.springframework.orm.jpa.support.OpenEntityManagerInView";
 
 	ServerRuntime create(HandlerProperties handlers, NodeProperties node, List<RpcServerInterceptor> interceptors,
 			FailureMapper failures, ObjectProvider<CallTracer> tracers, ObjectProvider<RejectedCallListener> rejections,
@@ -81,8 +80,8 @@ record ServerRuntimeFactory(RouteTable routes, ObjectProvider<AccessRules> rules
 	}
 
 	private @Nullable HandlerScope scope(HandlerProperties handlers) {
-		boolean openInView = OptionalBeans.exist(this.beans, IN_VIEW + "Interceptor", IN_VIEW + "Filter");
-		return new HandlerScopeReader(openInView, this::entityManager).read(handlers, this.routes);
+		return new HandlerScopeReader(ServiceChecks.hasOpenInView(this.beans), this::entityManager).read(handlers,
+				this.routes);
 	}
 
 	private @Nullable HandlerScope entityManager() {

@@ -1,22 +1,24 @@
 package io.rpcnet.settings;
 
-import java.util.ArrayList;
 import java.util.List;
 
-import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextRefreshedEvent;
 
-import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.check.StartupCheckRunner;
+import io.rpcnet.internal.check.migration.HttpClientReview;
 import io.rpcnet.internal.check.migration.MigrationChecks;
 import io.rpcnet.internal.check.payload.PayloadChecks;
 import io.rpcnet.internal.check.service.ChildContextServices;
 import io.rpcnet.internal.check.service.ServiceChecks;
+import io.rpcnet.internal.codec.PayloadListener;
+import io.rpcnet.internal.injection.SwitchedClients;
 
 /**
  * Auto-configuration of the checks that inspect an application at startup.
@@ -24,23 +26,30 @@ import io.rpcnet.internal.check.service.ServiceChecks;
  * @since 0.1.0
  */
 @AutoConfiguration
-public final class StartupCheckAutoConfiguration implements ApplicationListener<ContextRefreshedEvent> {
+public final class StartupCheckAutoConfiguration
+		implements SmartInitializingSingleton, ApplicationListener<ContextRefreshedEvent> {
 
-	// A bean, so that the formats find it as their listener
-	@Bean
-	PayloadChecks rpcPayloadChecks(ConfigurableListableBeanFactory beans, ObjectProvider<StartupCheckRunner> runner) {
-		return new PayloadChecks(beans, (findings) -> runner.getObject().report(findings));
+	private final StartupCheckRunner runner;
+
+	StartupCheckAutoConfiguration(ConfigurableApplicationContext application) {
+		this.runner = new StartupCheckRunner(application);
+		if (application.containsLocalBean(SwitchedClients.BEAN)) {
+			this.runner.addClientCheck(new HttpClientReview(application, this.runner));
+		}
 	}
 
+	// A bean, so that the first format finds it
 	@Bean
-	StartupCheckRunner rpcStartupCheckRunner(ConfigurableApplicationContext application, PayloadChecks payloads) {
-		List<StartupCheck> checks = new ArrayList<>();
-		checks.add(new ServiceChecks());
-		checks.add(new MigrationChecks());
-		// The auto-configuration of a feature declares the checks that need its beans
-		checks.add((view) -> view.findings(view.beans().getBeansOfType(StartupCheck.class, false, false).values()));
-		checks.add(payloads);
-		return new StartupCheckRunner(application, checks);
+	@Lazy
+	PayloadListener rpcPayloadChecks(ConfigurableListableBeanFactory beans) {
+		PayloadChecks checks = new PayloadChecks(beans, this.runner::report);
+		this.runner.addClientCheck(checks);
+		return checks;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.runner.run(List.of(new ServiceChecks(), new MigrationChecks()));
 	}
 
 	// A child context may have no auto-configuration, and so no runner
@@ -48,7 +57,7 @@ public final class StartupCheckAutoConfiguration implements ApplicationListener<
 	public void onApplicationEvent(ContextRefreshedEvent event) {
 		if (event.getApplicationContext() instanceof ConfigurableApplicationContext child
 				&& child.getParent() != null) {
-			new StartupCheckRunner(child, List.of()).report(new ChildContextServices(child).find());
+			new StartupCheckRunner(child).report(new ChildContextServices(child).find());
 		}
 	}
 

@@ -35,8 +35,8 @@ class StartupBudgetTests {
 	@ParameterizedTest(name = "{0}")
 	@CsvSource(delimiter = '|', textBlock = """
 			# Application | beans | classes and lambdas
-			Unused        |    33 |  231
-			OneService    |    85 | 1145
+			Unused        |    32 |  222
+			OneService    |    82 | 1145
 			""")
 	void startupStaysWithinItsBudget(String application, int beans, int classes, @TempDir Path directory)
 			throws Exception {

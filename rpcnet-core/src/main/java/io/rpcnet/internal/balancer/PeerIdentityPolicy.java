@@ -131,11 +131,9 @@ public final class PeerIdentityPolicy {
 			.filter(Objects::nonNull)
 			.collect(Collectors.toCollection(TreeSet::new));
 		if (applications.size() > 1 && this.reported.add(contract)) {
-			logger.warn(
-					"The applications {} all export the contract '{}'. If they are different "
-							+ "services, rename one with @RpcContract(name = …). To choose the nodes that may serve it, "
-							+ "set '{}.peer-identities'",
-					Printable.text(applications), Printable.text(contract),
+			logger.warn("The applications {} all export the contract '{}'. If they are different "
+					+ "services, rename one with @RpcContract(name = …). To choose the nodes that may serve it, "
+					+ "set '{}.peer-identities'", Printable.text(applications), Printable.text(contract),
 					Printable.text(ConfigurableNames.key(this.property, contract)));
 		}
 	}

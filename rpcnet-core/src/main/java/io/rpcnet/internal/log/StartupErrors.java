@@ -16,14 +16,9 @@ import org.springframework.boot.diagnostics.FailureAnalyzedException;
  */
 final class StartupErrors {
 
-	/** Findings with the same details are adjacent, so that these are shown once. */
-	private static final Comparator<Finding> ORDER = Comparator.comparing(Finding::details)
-		.thenComparing(Finding::name)
-		.thenComparing(Finding::summary);
-
 	private final List<String> ignored;
 
-	private final Set<Finding> findings = new ConcurrentSkipListSet<>(ORDER);
+	private final Set<Finding> findings = new ConcurrentSkipListSet<>();
 
 	private boolean collecting;
 
@@ -83,7 +78,16 @@ final class StartupErrors {
 					""", ""));
 	}
 
-	private record Finding(String name, String summary, String details) {
+	private record Finding(String name, String summary, String details) implements Comparable<Finding> {
+
+		// Findings with the same details are adjacent, so that these are shown once
+		@Override
+		public int compareTo(Finding other) {
+			return Comparator.comparing(Finding::details)
+				.thenComparing(Finding::name)
+				.thenComparing(Finding::summary)
+				.compare(this, other);
+		}
 
 	}
 

@@ -47,21 +47,12 @@ public enum StartupWarning {
 
 	/**
 	 * A parameter has {@code @RequestHeader} or {@code @CookieValue}. Over RPC, it is an
-	 * ordinary argument, so any caller chooses its value.
+	 * ordinary argument, so any caller chooses its value. An error in a controller.
 	 * <p>
 	 * Fix: If the value identifies or authorizes the caller, use a {@code Principal}
-	 * parameter or {@code @RequiresPermission} instead.
+	 * parameter or {@code @RequiresPermission} instead. Otherwise, ignore the finding.
 	 */
 	CALLER_CHOSEN_PARAMETER,
-
-	/**
-	 * A {@code @Transactional} handler declares a checked business error, so the
-	 * transaction commits when the handler throws it.
-	 * <p>
-	 * Fix: Name the exception in {@code rollbackFor}, or in {@code noRollbackFor} if the
-	 * commit is intended.
-	 */
-	COMMITTED_ERROR,
 
 	/**
 	 * A service relies on something that does not apply to RPC calls, such as an
@@ -263,15 +254,6 @@ public enum StartupWarning {
 	 * and do not disable the web server.
 	 */
 	MISSING_WEB_SERVER,
-
-	/**
-	 * The configured size limit for multipart requests does not apply to the files of RPC
-	 * calls.
-	 * <p>
-	 * Fix: Lower {@code rpcnet.server.max-payload-size}, or check the size in the
-	 * handler.
-	 */
-	MULTIPART_LIMIT,
 
 	/**
 	 * {@code @Retryable} in a contract applies to the service as well as to its clients,

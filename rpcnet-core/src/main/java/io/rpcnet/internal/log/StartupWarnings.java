@@ -49,6 +49,8 @@ public final class StartupWarnings {
 
 	private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
+	private volatile @Nullable Runnable beforeCalls;
+
 	public StartupWarnings(WarningProperties properties) {
 		this.fail = properties.fail();
 		for (String ignored : properties.ignore()) {
@@ -141,12 +143,21 @@ public final class StartupWarnings {
 		this.errors.setCollecting(true);
 		return () -> {
 			this.errors.setCollecting(false);
-			requireNoErrors();
+			this.errors.requireNone();
 		};
 	}
 
-	/** Throw the errors that have been collected so far. */
+	/** Set the checks that an outgoing call must wait for, or null once they have run. */
+	public void checkBeforeCalls(@Nullable Runnable checks) {
+		this.beforeCalls = checks;
+	}
+
+	/** Prevent an outgoing call of an application that will fail to start. */
 	public void requireNoErrors() {
+		Runnable checks = this.beforeCalls;
+		if (checks != null) {
+			checks.run();
+		}
 		this.errors.requireNone();
 	}
 

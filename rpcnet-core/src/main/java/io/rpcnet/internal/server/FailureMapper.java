@@ -77,7 +77,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		return (mapped != null) ? logCause(mapped, decoded, call) : mapUnexpected(described, call);
 	}
 
-	private RpcException logCause(RpcException mapped, Throwable thrown, MonitoredServerCall call) {
+	private RpcException logCause(RpcException mapped, Throwable thrown, ServerCall call) {
 		// A mapper may pass on the error of a nested call, which its own server has
 		// logged
 		Throwable cause = (mapped.isBusinessError() && mapped.getCause() == thrown) ? thrown.getCause() : null;
@@ -123,7 +123,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 		return (invalid != null) ? invalid : map((thrown) -> AccessFailures.map(thrown, call), failure);
 	}
 
-	private RpcException mapUnexpected(Throwable described, MonitoredServerCall call) {
+	private RpcException mapUnexpected(Throwable described, ServerCall call) {
 		RpcException disclosed = WireErrors.disclose(described, call.requestId());
 		if (disclosed.status() == RpcStatus.INTERNAL || disclosed.isBusinessError()) {
 			logger.error("Call to '{}' failed with {}, request id {}{}", Printable.text(call.route()),
@@ -154,7 +154,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	 * Encode the details of a failure. Never throws.
 	 * @return the JSON, or null if there are no details or they cannot be sent
 	 */
-	@Nullable String details(RpcException failure, @Nullable ServiceMethod called, MonitoredServerCall call) {
+	@Nullable String details(RpcException failure, @Nullable ServiceMethod called, ServerCall call) {
 		try {
 			return (called != null) ? called.errors().details().json(failure) : null;
 		}
@@ -170,7 +170,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	 * Log why a payload could not be encoded or decoded, and return the same failure. The
 	 * caller learns where it failed, but not what the application's classes threw.
 	 */
-	RpcException log(RpcException failure, MonitoredServerCall call) {
+	RpcException log(RpcException failure, ServerCall call) {
 		Throwable thrown = PayloadCodecs.thrownByValue(failure);
 		Throwable cause = (thrown != null) ? UserCodeErrors.logged(thrown) : null;
 		Level level = (failure.status() == RpcStatus.INTERNAL) ? Level.ERROR

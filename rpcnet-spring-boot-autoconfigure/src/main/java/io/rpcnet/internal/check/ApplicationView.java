@@ -21,21 +21,20 @@ public final class ApplicationView {
 
 	private final ConfigurableApplicationContext context;
 
-	private final @Nullable RouteTable routes;
-
 	public ApplicationView(ConfigurableApplicationContext context) {
 		this.context = context;
-		this.routes = OwnBeans.contain(RouteTable.class, context) ? context.getBean(RouteTable.class) : null;
+
 	}
 
 	/** Return the routes of this context, or null if it has no RPC server. */
 	public @Nullable RouteTable routes() {
-		return this.routes;
+		return OwnBeans.contain(RouteTable.class, this.context) ? this.context.getBean(RouteTable.class) : null;
 	}
 
 	/** Return the services of this context. */
 	public List<RouteTable.Service> services() {
-		return (this.routes != null) ? this.routes.services() : List.of();
+		RouteTable routes = routes();
+		return (routes != null) ? routes.services() : List.of();
 	}
 
 	/** Return the findings of several checks. */
@@ -49,7 +48,8 @@ public final class ApplicationView {
 
 	/** Return the contracts that this context exports, without the built-in ones. */
 	public List<Contract> contracts() {
-		return (this.routes != null) ? this.routes.contracts() : List.of();
+		RouteTable routes = routes();
+		return (routes != null) ? routes.contracts() : List.of();
 	}
 
 	/** Return the beans and their definitions, which a check must not change. */

@@ -1,44 +1,95 @@
 package io.rpcnet.internal.check;
 
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.context.ConfigurableApplicationContext;
+import tools.jackson.databind.JacksonModule;
+import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.log.StartupWarnings;
 
 /**
  * Runs the checks of an application context, and applies the severity of each finding and
  * {@code rpcnet.warnings}. An error prevents the startup before any server starts, in one
- * failure with the errors of the property readers.
+ * failure with the errors of the property readers. Thread-safe.
  */
-public final class StartupCheckRunner implements SmartInitializingSingleton {
+public final class StartupCheckRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(StartupCheckRunner.class);
 
-	private final ConfigurableApplicationContext context;
+	private final ApplicationView application;
 
 	private final StartupWarnings warnings;
 
-	private final List<StartupCheck> checks;
+	private final List<StartupCheck> clientChecks = new CopyOnWriteArrayList<>();
 
-	public StartupCheckRunner(ConfigurableApplicationContext context, List<StartupCheck> checks) {
-		this.context = context;
+	private volatile boolean finished;
+
+	public StartupCheckRunner(ConfigurableApplicationContext context) {
+		this.application = new ApplicationView(context);
 		this.warnings = StartupWarnings.of(context.getBeanProvider(StartupWarnings.class));
-		this.checks = checks;
 	}
 
-	@Override
-	public void afterSingletonsInstantiated() {
-		ApplicationView application = new ApplicationView(this.context);
-		for (StartupCheck check : this.checks) {
-			report(check.check(application));
+	/**
+	 * Add a check that must precede the first outgoing call, which a bean can make while
+	 * it is initialized. Once it has run, the check itself must report on later clients.
+	 */
+	public void addClientCheck(StartupCheck check) {
+		this.clientChecks.add(check);
+		if (this.finished) {
+			report(check.check(this.application));
+		}
+		else {
+			this.warnings.checkBeforeCalls(this::checkClientsEarly);
 		}
 	}
 
-	/** Log the warnings and collect the errors, unless they are ignored. Thread-safe. */
+	/**
+	 * Run all checks, once the singletons exist: the given ones, those that are beans,
+	 * and those of clients.
+	 */
+	public void run(List<StartupCheck> checks) {
+		report(this.application.findings(checks));
+		report(this.application
+			.findings(this.application.beans().getBeansOfType(StartupCheck.class, false, false).values()));
+		this.finished = true;
+		checkClients();
+	}
+
+	private void checkClientsEarly() {
+		try {
+			createBeans(JacksonModule.class);
+			createBeans(JsonMapper.class);
+		}
+		catch (BeanCreationException ex) {
+			// The checks need the application's mapper, which needs the calling bean
+			if (ex.contains(BeanCurrentlyInCreationException.class)) {
+				return;
+			}
+			throw ex;
+		}
+		checkClients();
+	}
+
+	// getBeansOfType() would skip the beans that are in creation
+	private void createBeans(Class<?> type) {
+		for (String name : this.application.beans().getBeanNamesForType(type, false, false)) {
+			this.application.beans().getBean(name);
+		}
+	}
+
+	// A call on another thread must wait for the findings
+	private synchronized void checkClients() {
+		report(this.application.findings(this.clientChecks));
+		this.warnings.checkBeforeCalls(null);
+	}
+
+	/** Log the warnings and collect the errors, unless they are ignored. */
 	public void report(List<Finding> findings) {
 		for (Finding finding : findings) {
 			if (finding.severity() == Finding.Severity.ERROR) {

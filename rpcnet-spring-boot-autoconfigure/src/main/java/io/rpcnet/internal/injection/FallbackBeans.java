@@ -38,8 +38,7 @@ public final class FallbackBeans {
 			DeferredBeans deferred) {
 		String name = findName(contract, beans);
 		if (name == null) {
-			StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class))
-				.run(() -> warnOfParentFallbacks(contract, beans));
+			warnOfParentFallbacks(contract, beans);
 		}
 		return (name != null)
 				? new ClientFallback(deferred.<RpcFallback<?>>keep(name, () -> beans.getBean(name, RpcFallback.class)))
@@ -52,9 +51,10 @@ public final class FallbackBeans {
 			Class<?> type = contractOf(name, beans);
 			if (!ScopedProxyUtils.isScopedTarget(name) && type.isAssignableFrom(contract)
 					&& !type.isAnnotationPresent(RpcContract.class)) {
-				StartupWarning.INEFFECTIVE_PROPERTY.reportFor(name, LoggerFactory.getLogger(FallbackBeans.class),
-						"The fallback '{}' of {} does not apply to its subinterface. Declare an RpcFallback<{}>", name,
-						type.getName(), contract.getSimpleName());
+				StartupWarnings.of(beans.getBeanProvider(StartupWarnings.class))
+					.report(StartupWarning.INEFFECTIVE_PROPERTY, name, LoggerFactory.getLogger(FallbackBeans.class),
+							"The fallback '%s' of %s does not apply to its subinterface. Declare an RpcFallback<%s>"
+								.formatted(name, type.getName(), contract.getSimpleName()));
 			}
 		}
 	}

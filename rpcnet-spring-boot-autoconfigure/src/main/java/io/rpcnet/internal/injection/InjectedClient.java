@@ -62,7 +62,7 @@ public record InjectedClient(InjectionPoint point, ConfigurableListableBeanFacto
 		return spied ? this.beans.getBean(name) : client;
 	}
 
-	static boolean isMock(Object bean) {
+	public static boolean isMock(Object bean) {
 		return isMockClass(AopProxyUtils.ultimateTargetClass(bean));
 	}
 

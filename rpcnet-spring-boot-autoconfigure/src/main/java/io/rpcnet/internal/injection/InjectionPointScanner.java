@@ -96,7 +96,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 			BeanDefinitionBuilder competing = BeanDefinitionBuilder.rootBeanDefinition(CompetingBeans.class)
 				.setAutowireMode(AbstractBeanDefinition.AUTOWIRE_CONSTRUCTOR)
 				.addConstructorArgValue(byType.stream().map(Class::getName).toList());
-			registerIfMissing("rpcCompetingBeans", competing.getBeanDefinition(), registry);
+			registerIfMissing(CompetingBeans.BEAN, competing.getBeanDefinition(), registry);
 		}
 	}
 
@@ -127,7 +127,7 @@ public final class InjectionPointScanner implements BeanDefinitionRegistryPostPr
 	}
 
 	/** Return the contracts that a bean injects with {@link RpcClient}. */
-	static List<Class<?>> injectedBy(String name, ConfigurableListableBeanFactory beans) {
+	public static List<Class<?>> injectedBy(String name, ConfigurableListableBeanFactory beans) {
 		List<Class<?>> found = new ArrayList<>();
 		BeanDefinition definition = beans.getBeanDefinition(name);
 		if (definition.isAbstract() || name.equals(NAME) || FactoryMethodServices.isOfLibrary(beans, name)

@@ -6,8 +6,6 @@ import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -40,18 +38,10 @@ final class ProtocolSwitch implements BeanPostProcessor {
 
 	private final SwitchedClients review;
 
-	private final Set<String> switched = ConcurrentHashMap.newKeySet();
-
 	ProtocolSwitch(ConfigurableListableBeanFactory beans, ContractProtocols protocols, SwitchedClients review) {
 		this.beans = beans;
 		this.protocols = protocols;
 		this.review = review;
-	}
-
-	/** Return whether a bean calls over RPC instead of HTTP. */
-	boolean hasSwitched(String name) {
-
-		return this.switched.contains(name);
 	}
 
 	@Override
@@ -76,7 +66,7 @@ final class ProtocolSwitch implements BeanPostProcessor {
 				.info("The HTTP client '{}' calls '{}' over RPC{}", name, Contract.nameOf(contract),
 						name.contains("#") ? ". The client that HttpServiceProxyRegistry returns stays on HTTP" : "");
 		}
-		this.switched.add(name);
+
 		return Proxy.newProxyInstance(bean.getClass().getClassLoader(), interfaces, new Router(bean, targets));
 	}
 

@@ -10,10 +10,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.context.annotation.Bean;
-import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
-import org.springframework.transaction.annotation.Transactional;
-import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -51,12 +47,6 @@ class ServiceDeclarationTests {
 		assertThatRuntimeException()
 			.isThrownBy(() -> start(LoginService.class, LISTED + RuntimeException.class.getName()))
 			.withMessageContaining("cannot be a business error");
-	}
-
-	@Test
-	void listedCheckedErrorThatWouldCommitWarns(CapturedOutput output) {
-		start(PaymentService.class, LISTED + DeclinedException.class.getName());
-		assertThat(output).contains("@Transactional commits if 'PaymentService.pay' throws DeclinedException");
 	}
 
 	@ParameterizedTest
@@ -101,11 +91,6 @@ class ServiceDeclarationTests {
 	@EnableAutoConfiguration
 	static class Application {
 
-		@Bean
-		TransactionAttributeSource transactions() {
-			return new AnnotationTransactionAttributeSource();
-		}
-
 	}
 
 	abstract static class AbstractShopException extends RuntimeException {
@@ -116,25 +101,11 @@ class ServiceDeclarationTests {
 
 	}
 
-	static class DeclinedException extends Exception {
-
-	}
-
 	@RpcService
 	@RpcContract
 	public static class LoginService {
 
 		public void login() throws RefusedException, AbstractShopException, IllegalStateException, RpcException {
-		}
-
-	}
-
-	@RpcService
-	@RpcContract
-	public static class PaymentService {
-
-		@Transactional
-		public void pay() throws DeclinedException {
 		}
 
 	}

@@ -6,6 +6,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.diagnostics.FailureAnalysis;
@@ -18,6 +20,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ByteArrayResource;
+import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
@@ -70,16 +73,21 @@ class StartupErrorsTests {
 			.isRunning()).isTrue();
 	}
 
-	@Test
-	void applicationWithAnErrorSendsNoCall() {
+	@ParameterizedTest
+	@ValueSource(classes = { EarlyCaller.class, LossyCaller.class })
+	void applicationWithAnErrorSendsNoCall(Class<?> caller) {
 		ConfigurableApplicationContext shop = this.nodes.start(Shop.class);
-		assertThatRuntimeException()
-			.isThrownBy(() -> this.nodes.start(EarlyCaller.class, "--rpcnet.client.ssl.enabled=false",
-					"--rpcnet.client.contracts[shop.Till].addresses="
-							+ shop.getBean(RpcServer.class).advertisedAddress()))
+		assertThatRuntimeException().isThrownBy(() -> call(shop, caller))
 			.havingRootCause()
-			.withMessageContaining("[lost-property]");
+			.withMessageContaining("[lost-property");
 		assertThat(shop.getBean(Shop.class).sales).isEmpty();
+	}
+
+	@Test
+	void beanThatTheJsonMapperNeedsCanCall() {
+		ConfigurableApplicationContext shop = this.nodes.start(Shop.class);
+		call(shop, ModuleCaller.class);
+		assertThat(shop.getBean(Shop.class).sales).containsExactly("tea");
 	}
 
 	@Test
@@ -89,6 +97,11 @@ class StartupErrorsTests {
 			.isThrownBy(() -> warnings.run(() -> StartupWarning.LOST_PROPERTY.fail("Late")))
 			.withMessageContaining("Late [lost-property]");
 		warnings.requireNoErrors();
+	}
+
+	private void call(ConfigurableApplicationContext shop, Class<?> caller) {
+		this.nodes.start(caller, "--rpcnet.client.ssl.enabled=false", "--rpcnet.client.timeout=60s",
+				"--rpcnet.client.contracts[shop.Till].addresses=" + shop.getBean(RpcServer.class).advertisedAddress());
 	}
 
 	private static FailureAnalysis analysis(Throwable failure) {
@@ -136,6 +149,42 @@ class StartupErrorsTests {
 		InitializingBean firstSale(@RpcClient Till till) {
 			StartupWarning.LOST_PROPERTY.fail("Lost");
 			return () -> till.sell("tea");
+		}
+
+	}
+
+	@RpcContract(name = "shop.Till")
+	interface LossyTill extends Till {
+
+		void scan(Article article);
+
+	}
+
+	public static class Article {
+
+		private String name;
+
+		public void setName(String name) {
+			this.name = name;
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class LossyCaller {
+
+		LossyCaller(@RpcClient LossyTill till) {
+			till.sell("tea");
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class ModuleCaller {
+
+		@Bean
+		SimpleModule module(@RpcClient Till till) {
+			return new SimpleModule("sales" + till.sell("tea"));
 		}
 
 	}

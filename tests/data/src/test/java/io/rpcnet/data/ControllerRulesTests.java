@@ -24,7 +24,6 @@ import org.springframework.http.HttpStatusCode;
 import org.springframework.http.MediaType;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
-import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.MultiValueMap;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.PostMapping;
@@ -36,7 +35,6 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
-import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.RpcClientFactory;
@@ -144,12 +142,6 @@ class ControllerRulesTests {
 			.containsOnly(status + " [30]");
 	}
 
-	@Test
-	void checkedErrorThatWouldCommitCausesAWarning(CapturedOutput output) {
-		assertThat(output)
-			.containsOnlyOnce("@Transactional commits if 'shop.Orders.commit' throws SoldOutException, because");
-	}
-
 	private static ResponseEntity<String> post(String path, String json) {
 		return RestClient.create("http://127.0.0.1:" + node.getEnvironment().getProperty("local.server.port"))
 			.post()
@@ -222,10 +214,6 @@ class ControllerRulesTests {
 
 		String pay(Refund refund);
 
-		void commit() throws SoldOutException;
-
-		void rollBack() throws SoldOutException;
-
 	}
 
 	@RpcService
@@ -256,23 +244,6 @@ class ControllerRulesTests {
 		public String pay(@Valid Refund refund) {
 			return "paid";
 		}
-
-		@Transactional
-		@Override
-		public void commit() throws SoldOutException {
-			throw new SoldOutException();
-		}
-
-		@Transactional(rollbackFor = Exception.class)
-		@Override
-		public void rollBack() throws SoldOutException {
-			commit();
-		}
-
-	}
-
-	@RpcError(type = "shop/sold-out")
-	public static class SoldOutException extends Exception {
 
 	}
 

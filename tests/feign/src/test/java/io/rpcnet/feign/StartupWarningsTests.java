@@ -29,6 +29,7 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClient;
+import io.rpcnet.lifecycle.WarningProperties;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatRuntimeException;
@@ -47,11 +48,11 @@ class StartupWarningsTests {
 
 	@Test
 	void eachTypeAndContractHasOneWarningThatFailsTheStart() {
-		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a",
-				"--rpcnet.warnings.ignore=lost-property:com.*.Page", "--spring.servlet.multipart.max-file-size=1MB"))
+		assertThatRuntimeException()
+			.isThrownBy(() -> this.nodes.start(Shop.class, FAIL, "--rpcnet.node.lable=a",
+					"--rpcnet.warnings.ignore=lost-property:com.*.Page"))
 			.satisfies((failure) -> assertThat(ids(failure.getMessage())).containsExactlyInAnyOrder("plaintext",
-					"unknown-property:rpcnet.node.lable", "multipart-limit:shop.Customers",
-					"caller-chosen-parameter:shop.Customers"));
+					"unknown-property:rpcnet.node.lable", "caller-chosen-parameter:shop.Customers"));
 	}
 
 	@Test

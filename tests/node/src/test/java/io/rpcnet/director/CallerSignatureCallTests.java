@@ -125,9 +125,8 @@ class CallerSignatureCallTests {
 	@Test
 	void namedHttpInterfaceCallsAControllerWithAnotherInterface() {
 		AccountClient client = outside
-			.start(Plain.class, "--rpcnet.client.contracts.Accounts.addresses=" + bankAddress)
-			.getBean(RpcClientFactory.class)
-			.create(AccountClient.class);
+			.start(Teller.class, "--rpcnet.client.contracts.Accounts.addresses=" + bankAddress)
+			.getBean(AccountClient.class);
 		assertThat(client.delete(1)).isEqualTo("bank");
 	}
 
@@ -220,6 +219,12 @@ class CallerSignatureCallTests {
 	@EnableAutoConfiguration
 	@ImportRpcClients(types = Swapped.class)
 	static class Payer {
+
+	}
+
+	@EnableAutoConfiguration
+	@ImportRpcClients(types = AccountClient.class)
+	static class Teller {
 
 	}
 

@@ -1,10 +1,8 @@
 package io.rpcnet.internal.server.route;
 
 import java.lang.reflect.Method;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -12,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.stream.StreamSupport;
 
 import jakarta.validation.ConstraintViolation;
+import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.ElementKind;
 import jakarta.validation.Path;
 import jakarta.validation.Valid;
@@ -30,7 +29,6 @@ import io.rpcnet.internal.contract.KotlinDefaults;
 import io.rpcnet.internal.contract.StreamItem;
 import io.rpcnet.internal.contract.ValidatedMethod;
 import io.rpcnet.internal.contract.Validators;
-import io.rpcnet.internal.log.StartupWarning;
 
 /**
  * Validates the arguments of one method as Spring MVC does for a controller. Requires
@@ -94,7 +92,7 @@ final class ArgumentValidator {
 					misplaced ? ADVICE + "."
 							: "Remove @Validated from the service class: RpcNet validates its arguments without it.");
 		}
-		List<String> incomplete = new ArrayList<>();
+
 		routes.methods(contract).forEach((target) -> {
 			ContractMethod method = target.contractMethod();
 			ValidatedMethod validated = Objects.requireNonNull(ValidatedMethod.of(method, type, byDefault));
@@ -103,7 +101,8 @@ final class ArgumentValidator {
 					: MethodConstraints.of(validator, routes.service(contract), method.javaMethod());
 			if (problem != null
 					&& !(isCovered(validated.handler(), declared) && isCovered(method.javaMethod(), declared))) {
-				incomplete.add(method.name());
+				target.ignoreConstraints(problem.replaceAll("\\s+", " ") + " " + (misplaced ? ADVICE
+						: "Correct the constraint, or register a ValueExtractor for its container"));
 			}
 			ArgumentValidator created = new ArgumentValidator(validator, method, validated, declared);
 			if (byDefault) {
@@ -117,12 +116,6 @@ final class ArgumentValidator {
 				target.validate(created);
 			}
 		});
-		if (!incomplete.isEmpty()) {
-			StartupWarning.IGNORED_CONSTRAINT.failFor(contract.name(),
-					"Some constraints of the methods {} in {} are not applied to RPC calls. {} {}", incomplete,
-					type.getName(), String.valueOf(problem).replaceAll("\\s+", " "),
-					misplaced ? ADVICE : "Correct the constraint, or register a ValueExtractor for its container");
-		}
 	}
 
 	private static boolean isCovered(Method method, @Nullable MethodConstraints applied) {

@@ -92,6 +92,8 @@ public final class ServiceMethod {
 
 	private volatile @Nullable ArgumentValidator validator;
 
+	private volatile @Nullable String constraintProblem;
+
 	ServiceMethod(Contract contract, ContractMethod method, Object service, boolean nonBlocking,
 			List<PayloadCodec> formats, ListedErrors listed, Scheduler handlers, CallMonitor monitor) {
 		this.method = method;
@@ -227,6 +229,15 @@ public final class ServiceMethod {
 
 	void validate(ArgumentValidator validator) {
 		this.validator = validator;
+	}
+
+	void ignoreConstraints(String problem) {
+		this.constraintProblem = problem;
+	}
+
+	/** Return why the validator skips some constraints, with the fix, or else null. */
+	public @Nullable String constraintProblem() {
+		return this.constraintProblem;
 	}
 
 	/** Return the caller's stream as the handler gets it. */

@@ -1,31 +1,32 @@
 package io.rpcnet.internal.check.migration;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotatedMethod;
+import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.stereotype.Controller;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.unit.DataSize;
 
 import io.rpcnet.internal.check.ApplicationView;
 import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.Finding.Severity;
 import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.route.RouteTable;
 import io.rpcnet.service.RpcExceptionMapper;
-import io.rpcnet.transport.ServerProperties;
 
 /**
  * Finds the features of controllers that a service uses, but that do not apply to RPC
@@ -36,22 +37,14 @@ final class ControllerFeatures implements StartupCheck {
 	private static final String UNTRUSTED = "It is an ordinary argument, so any caller chooses its value. "
 			+ "To get the real caller, replace it with a Principal or Authentication parameter";
 
-	private static final String PAGING = "Pass the page size and the order from the caller, or set them in the handler";
-
-	private static final Map<String, String> ADVICE = Map.of("AuthenticationPrincipal", UNTRUSTED,
-			"CurrentSecurityContext", UNTRUSTED, "RequestAttribute", UNTRUSTED, "SessionAttribute", UNTRUSTED,
-			"RegisteredOAuth2AuthorizedClient", UNTRUSTED, "Jwt", UNTRUSTED, "PageableDefault", PAGING, "SortDefault",
-			PAGING, "InitBinder", "Restrict and validate the arguments in the handler, or with constraints",
-			"ExceptionHandler", "Map the same exceptions with an RpcExceptionMapper bean");
-
-	private static final Set<String> HEADERS = Set.of("RequestHeader", "CookieValue");
-
 	private static final String CHOSEN = "It is an ordinary argument, so any caller chooses its value, and no gateway or filter sets or removes it. "
 			+ "If it identifies or authorizes the caller, use a Principal parameter or @RequiresPermission instead";
 
-	private static final String MAX_FILE_SIZE = "spring.servlet.multipart.max-file-size";
+	private static final String PAGING = "Pass the page size and the order from the caller, or set them in the handler";
 
-	private static final String MAX_REQUEST_SIZE = "spring.servlet.multipart.max-request-size";
+	private static final String BINDER = "Restrict and validate the arguments in the handler, or with constraints";
+
+	private static final String MAPPER = "Map the same exceptions with an RpcExceptionMapper bean";
 
 	@Override
 	public List<Finding> check(ApplicationView application) {
@@ -59,12 +52,9 @@ final class ControllerFeatures implements StartupCheck {
 				RpcExceptionMapper.class, true, false).length > 0;
 		List<Finding> findings = new ArrayList<>();
 		for (RouteTable.Service service : application.services()) {
-			describe(service.type().getName(), methods(service.type(), mapped), findings);
+			describe(service.type().getName(), service.type(), methods(service.type(), mapped), findings);
 			for (Contract contract : service.contracts()) {
-				describe(contract.name(), parameters(contract, service.type()), findings);
-				if (receivesFiles(contract)) {
-					checkFileSize(contract, application, findings);
-				}
+				describe(contract.name(), service.type(), parameters(contract, service.type()), findings);
 			}
 		}
 		return findings;
@@ -77,10 +67,13 @@ final class ControllerFeatures implements StartupCheck {
 			AnnotatedMethod handler = new AnnotatedMethod(method.handler(service));
 			for (ContractMethod.Parameter value : method.values()) {
 				MethodParameter parameter = handler.getMethodParameters()[value.position()];
-				collect("the parameter '%s' of '%s'".formatted(parameter.getParameter().getName(), method.route()),
-						Stream.concat(types(MergedAnnotations.from(parameter.getParameterAnnotations())),
-								Stream.of(parameter.nestedIfOptional().getNestedParameterType())),
-						places);
+				Class<?> feature = feature(MergedAnnotations.from(parameter.getParameterAnnotations()),
+						parameter.nestedIfOptional().getNestedParameterType());
+				if (advice(feature) != null) {
+					places.computeIfAbsent(feature, (key) -> new ArrayList<>())
+						.add("the parameter '%s' of '%s'".formatted(parameter.getParameter().getName(),
+								method.route()));
+				}
 			}
 		}
 		return places;
@@ -93,61 +86,59 @@ final class ControllerFeatures implements StartupCheck {
 	private static Map<Class<?>, List<String>> methods(Class<?> service, boolean mapped) {
 		Map<Class<?>, List<String>> places = new LinkedHashMap<>();
 		for (Method method : ReflectionUtils.getUniqueDeclaredMethods(service, ReflectionUtils.USER_DECLARED_METHODS)) {
-			collect("the method %s.%s".formatted(service.getName(), method.getName()),
-					types(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY))
-						.filter((type) -> !mapped || !type.getSimpleName().equals("ExceptionHandler")),
-					places);
+			Class<?> feature = feature(MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY), service);
+			String advice = advice(feature);
+			if (advice != null && !(mapped && advice.equals(MAPPER))) {
+				places.computeIfAbsent(feature, (key) -> new ArrayList<>())
+					.add("the method %s.%s".formatted(service.getName(), method.getName()));
+			}
 		}
 		return places;
 	}
 
-	private static boolean receivesFiles(Contract contract) {
-		return contract.methods()
-			.stream()
-			.flatMap((method) -> method.values().stream())
-			.anyMatch((value) -> value.type().getTypeName().contains(".MultipartFile"));
+	/** Return the first annotation that has no effect, or else the given type. */
+	private static Class<?> feature(MergedAnnotations annotations, Class<?> type) {
+		for (MergedAnnotation<Annotation> annotation : annotations) {
+			if (advice(annotation.getType()) != null) {
+				return annotation.getType();
+			}
+		}
+		return type;
 	}
 
-	/** Warn if RPC calls can send larger files than a property allows over HTTP. */
-	private static void checkFileSize(Contract contract, ApplicationView application, List<Finding> findings) {
-		DataSize payload = application.beans().getBean(ServerProperties.class).maxPayloadSize();
-		Stream.of(MAX_FILE_SIZE, MAX_REQUEST_SIZE).filter((property) -> {
-			DataSize limit = Binder.get(application.environment()).bind(property, DataSize.class).orElse(payload);
-			return limit != null && !limit.isNegative() && limit.compareTo(payload) < 0;
-		})
-			.findFirst()
-			.ifPresent((property) -> findings.add(Finding.warning(StartupWarning.MULTIPART_LIMIT, contract.name(),
-					"'%s' does not limit the files of RPC calls to '%s'. Lower 'rpcnet.server.max-payload-size', or check their size in the handler"
-						.formatted(property, contract.name()))));
+	private static @Nullable String advice(Class<?> feature) {
+		return switch (feature.getName().startsWith("org.springframework.") ? feature.getSimpleName() : "") {
+			case "AuthenticationPrincipal", "CurrentSecurityContext", "RequestAttribute", "SessionAttribute",
+					"RegisteredOAuth2AuthorizedClient", "Jwt" ->
+				UNTRUSTED;
+			case "RequestHeader", "CookieValue" -> CHOSEN;
+			case "PageableDefault", "SortDefault" -> PAGING;
+			case "InitBinder" -> BINDER;
+			case "ExceptionHandler" -> MAPPER;
+			default -> null;
+		};
 	}
 
-	private static Stream<Class<?>> types(MergedAnnotations annotations) {
-		return annotations.stream().map((annotation) -> annotation.getType());
-	}
-
-	private static void collect(String place, Stream<Class<?>> types, Map<Class<?>, List<String>> places) {
-		types
-			.filter((type) -> type.getName().startsWith("org.springframework.")
-					&& (ADVICE.containsKey(type.getSimpleName()) || HEADERS.contains(type.getSimpleName())))
-			.findFirst()
-			.ifPresent((type) -> places.computeIfAbsent(type, (key) -> new ArrayList<>()).add(place));
-	}
-
-	private static void describe(String subject, Map<Class<?>, List<String>> places, List<Finding> findings) {
-		places.forEach((type, found) -> {
-			String name = type.getSimpleName();
-			String advice = ADVICE.getOrDefault(name, CHOSEN);
-			String message = "%s%s has no effect on RPC calls at %s. %s"
-				.formatted(type.isAnnotation() ? "@" : "The type ", name, String.join(", ", found), advice);
-			if (HEADERS.contains(name)) {
-				findings.add(Finding.warning(StartupWarning.CALLER_CHOSEN_PARAMETER, subject, message));
+	private static void describe(String subject, Class<?> service, Map<Class<?>, List<String>> places,
+			List<Finding> findings) {
+		for (Map.Entry<Class<?>, List<String>> place : places.entrySet()) {
+			Class<?> feature = place.getKey();
+			String advice = advice(feature);
+			String message = "%s%s has no effect on RPC calls at %s. %s".formatted(
+					feature.isAnnotation() ? "@" : "The type ", feature.getSimpleName(),
+					String.join(", ", place.getValue()), advice);
+			if (CHOSEN.equals(advice)) {
+				// Only a controller can have relied on a gateway to set the header
+				boolean controller = AnnotatedElementUtils.hasAnnotation(service, Controller.class);
+				findings.add(new Finding(StartupWarning.CALLER_CHOSEN_PARAMETER, subject,
+						controller ? Severity.ERROR : Severity.WARNING, message));
 			}
 			else {
-				boolean unchecked = advice.equals(UNTRUSTED) || name.equals("InitBinder");
-				findings.add(new Finding(StartupWarning.CONTROLLER_FEATURE, subject + "/" + name,
-						unchecked ? Finding.Severity.ERROR : Finding.Severity.WARNING, message));
+				findings.add(new Finding(StartupWarning.CONTROLLER_FEATURE, subject + "/" + feature.getSimpleName(),
+						(UNTRUSTED.equals(advice) || BINDER.equals(advice)) ? Severity.ERROR : Severity.WARNING,
+						message));
 			}
-		});
+		}
 	}
 
 }

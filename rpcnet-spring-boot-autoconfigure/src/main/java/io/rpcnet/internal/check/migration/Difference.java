@@ -60,14 +60,6 @@ record Difference(String scope, String key, String finding, Replacement replacem
 				.mapToObj((number) -> (number == 1) ? each.getKey() : each.getKey() + "#" + number));
 	}
 
-	/**
-	 * Return whether this is about a parameter that HTTP does not take from the client at
-	 * all, which makes other differences in that parameter irrelevant.
-	 */
-	boolean includes(Difference other) {
-		return this.replacement == Replacement.ARGUMENT && other.subject().startsWith(subject() + ".");
-	}
-
 	String subject() {
 		return this.scope + "/" + this.key;
 	}

@@ -56,10 +56,8 @@ final class DifferenceReport {
 		this.differences.sort(Comparator.comparing(Difference::replacement).thenComparing(Difference::key));
 		Map<String, Finding> findings = new LinkedHashMap<>();
 		for (Difference each : this.differences) {
-			if (this.differences.stream().noneMatch((other) -> other.includes(each))) {
-				findings.putIfAbsent(each.subject(),
-						new Finding(this.warning, each.subject(), each.replacement().severity(), each.text()));
-			}
+			findings.putIfAbsent(each.subject(),
+					new Finding(this.warning, each.subject(), each.replacement().severity(), each.text()));
 		}
 		return List.copyOf(findings.values());
 	}

@@ -1,6 +1,5 @@
 package io.rpcnet.internal.check.migration;
 
-import java.lang.reflect.Method;
 import java.lang.reflect.Parameter;
 import java.net.URI;
 import java.time.LocalDate;
@@ -10,14 +9,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.format.annotation.DateTimeFormat;
 import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.client.RpcClientProperties;
@@ -28,8 +27,6 @@ import io.rpcnet.internal.check.Finding;
 import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.check.StartupCheckRunner;
 import io.rpcnet.internal.client.settings.ContractSettings;
-import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.injection.FeignClients;
 import io.rpcnet.internal.injection.SwitchedClients;
 import io.rpcnet.internal.lifecycle.Lazy;
@@ -41,13 +38,16 @@ import io.rpcnet.internal.wiring.ClientRuntime;
  * Reports what the switched HTTP clients of an application lose. Clients that are created
  * during the startup are reported together, and later ones when they are created.
  */
-final class HttpClientReview implements StartupCheck {
+public final class HttpClientReview implements StartupCheck {
 
 	private static final String REGISTRY = "org.springframework.web.service.registry.HttpServiceProxyRegistry";
 
 	/** The types of the parameters that configure a request instead of being sent. */
 	private static final String[] CONTROL_PARAMETERS = { "feign.*", "org.springframework.web.util.*",
 			"org.springframework.http.HttpMethod" };
+
+	private static final String[] HEADERS = { "org.springframework.web.bind.annotation.RequestHeader",
+			"org.springframework.web.bind.annotation.CookieValue" };
 
 	/** The types that a controller can parse only if their format omits nothing. */
 	private static final Set<Class<?>> PARSED_EXACTLY = Set.of(LocalDate.class, YearMonth.class);
@@ -58,16 +58,18 @@ final class HttpClientReview implements StartupCheck {
 
 	private final SwitchedClients switched;
 
-	HttpClientReview(ApplicationView application) {
-		this.beans = application.beans();
-		this.options = new ClientOptions(application.environment());
+	private final StartupCheckRunner runner;
+
+	public HttpClientReview(ConfigurableApplicationContext application, StartupCheckRunner runner) {
+		this.beans = application.getBeanFactory();
+		this.options = new ClientOptions(application.getEnvironment());
 		this.switched = this.beans.getBean(SwitchedClients.BEAN, SwitchedClients.class);
+		this.runner = runner;
 	}
 
 	@Override
 	public List<Finding> check(ApplicationView application) {
-		StartupCheckRunner runner = this.beans.getBean(StartupCheckRunner.class);
-		this.switched.onAdded((client) -> runner.report(find(List.of(client))));
+		this.switched.onAdded((client) -> this.runner.report(find(List.of(client))));
 		return find(this.switched.all());
 	}
 
@@ -86,22 +88,35 @@ final class HttpClientReview implements StartupCheck {
 	}
 
 	private void checkNodes(SwitchedClient client, List<Finding> findings) {
-		SwitchedClients.Client first = this.switched.all()
-			.stream()
-			.filter((other) -> other.contract() == client.contract())
-			.findFirst()
-			.orElseThrow();
-		String target = SwitchedClient.of(first, this.beans).target();
-		if (!target.equals(client.target())) {
+		List<String> targets = clientsOf(client.contract())
+			.map((other) -> SwitchedClient.of(other, this.beans).target())
+			.distinct()
+			.sorted()
+			.toList();
+		if (targets.size() > 1) {
 			findings.add(Finding.error(StartupWarning.MERGED_CLIENTS, client.scope(),
-					"The HTTP clients of '%s' and '%s' call the same nodes over RPC. If they are for different services, give each its own contract"
-						.formatted(target, client.target())));
+					"The HTTP clients of '%s' call the same nodes over RPC. If they are for different services, give each its own contract"
+						.formatted(String.join("' and '", targets))));
 		}
 		if (discovery(client) == Discovery.GOSSIP && !OwnBeans.contain(ClusterMembership.class, this.beans)) {
 			findings.add(Finding.warning(StartupWarning.MISSING_DISCOVERY, client.scope(),
 					"Calls to '%s' will find no node. Set 'rpcnet.client.discovery=spring-cloud' to use the registry, 'rpcnet.cluster.seeds', or the 'addresses' of the contract"
 						.formatted(client.scope())));
 		}
+	}
+
+	// One client can be called before the others have been created
+	private Stream<SwitchedClients.Client> clientsOf(Class<?> contract) {
+		Stream<SwitchedClients.Client> declared = Stream.of(this.beans.getBeanNamesForType(contract, true, false))
+			.map((name) -> new SwitchedClients.Client(name,
+					ResolvableType.forClass(this.beans.getType(name, false)).toClass(), contract))
+			.filter((client) -> client.type().isInterface() && isRegistered(client.bean(), client.type()));
+		return Stream.concat(this.switched.all().stream().filter((client) -> client.contract() == contract), declared);
+	}
+
+	private static boolean isRegistered(String bean, Class<?> type) {
+		return bean.endsWith("#" + type.getName())
+				|| (bean.equals(type.getName()) && FeignClients.annotation(type).isPresent());
 	}
 
 	/** Return how a client finds its nodes, or null if their addresses are fixed. */
@@ -129,8 +144,7 @@ final class HttpClientReview implements StartupCheck {
 					Difference.lost(client.scope(), "url", "the 'url' that bypasses the registry", Replacement.TARGET));
 		}
 		return Stream
-			.of(found.stream(), methods(client), fallbacks(client), rawResults(client),
-					ClientParameterFeatures.of(client), ExceptionFeatures.of(client),
+			.of(found.stream(), methods(client), fallbacks(client), ExceptionFeatures.of(client),
 					callers(client, application).flatMap(ExceptionFeatures::of),
 					new JacksonFeatures(application, this.options.environment()).find())
 			.flatMap(Function.identity());
@@ -189,54 +203,38 @@ final class HttpClientReview implements StartupCheck {
 				MappingFeatures.of(client.scope(), client.type(), client.methods(),
 						(attribute) -> Replacement.find(attribute).orElse(Replacement.CLIENT_INTERCEPTOR)),
 				client.methods()
-					.flatMap((method) -> Stream.of(controlParameters(client.scope(), method),
-							targets(client.scope(), method), formats(client.scope(), method),
-							MappingFeatures.queries(client.scope(), client.type(), method)))
-					.flatMap(Function.identity()));
+					.flatMap((method) -> Stream.concat(MappingFeatures.queries(client.scope(), client.type(), method),
+							Stream.of(method.getParameters())
+								.flatMap((each) -> Stream.ofNullable(parameter(client.scope(), each))))));
 	}
 
-	// Over HTTP, a client can read any body as bytes. An RPC response does not show
-	// whether it is raw
-	private static Stream<Difference> rawResults(SwitchedClient client) {
-		String names = Contract.of(client.contract())
-			.methods()
-			.stream()
-			.filter((method) -> method.resultType() != null && PayloadCodecs.isRaw(method.resultType()))
-			.map((method) -> "'" + method.name() + "'")
-			.sorted()
-			.collect(Collectors.joining(", "));
-		return names.isEmpty() ? Stream.empty() : Stream.of(Difference.unchecked(client.scope(), "bytes",
-				"whether the service also returns raw bytes from " + names, Replacement.RAW_BYTES));
+	private static @Nullable Difference parameter(String scope, Parameter parameter) {
+		Class<?> type = parameter.getType();
+		if (PatternMatchUtils.simpleMatch(CONTROL_PARAMETERS, type.getName())) {
+			String method = parameter.getDeclaringExecutable().getName();
+			return Difference.lost(scope, method + "." + type.getSimpleName(),
+					"the %s parameter of '%s'".formatted(type.getSimpleName(), method), Replacement.CALL_OPTIONS);
+		}
+		if (type == URI.class && parameter.getAnnotations().length == 0) {
+			return Difference.ofParameter(scope, parameter, "target",
+					"is sent as an argument instead of selecting the server", Replacement.TARGET);
+		}
+		if (hasAnnotation(parameter, HEADERS)) {
+			return Difference.ofParameter(scope, parameter, "header",
+					"is sent as an argument instead of a header, even if the service does not declare it",
+					Replacement.POSITION);
+		}
+		// Over HTTP, a format can drop a part of the value, such as the time of a Date
+		if (!PARSED_EXACTLY.contains(type) && hasAnnotation(parameter, "org.springframework.format.annotation.*")) {
+			return Difference.ofParameter(scope, parameter, "format", "loses its format", Replacement.FORMAT);
+		}
+		return null;
 	}
 
-	// Over HTTP, a format can drop a part of the value, such as the time of a Date
-	private static Stream<Difference> formats(String scope, Method method) {
-		return Stream.of(method.getParameters())
-			.filter((parameter) -> !PARSED_EXACTLY.contains(parameter.getType()) && hasFormat(parameter))
-			.map((parameter) -> Difference.lost(scope, "%s.%s.format".formatted(method.getName(), parameter.getName()),
-					"the format of the parameter '%s' of '%s'".formatted(parameter.getName(), method.getName()),
-					Replacement.FORMAT));
-	}
-
-	private static boolean hasFormat(Parameter parameter) {
+	private static boolean hasAnnotation(Parameter parameter, String... patterns) {
 		return MergedAnnotations.from(parameter)
 			.stream()
-			.anyMatch((annotation) -> annotation.getType().getPackage() == DateTimeFormat.class.getPackage());
-	}
-
-	private static Stream<Difference> targets(String scope, Method method) {
-		return Stream.of(method.getParameters())
-			.filter((parameter) -> parameter.getType() == URI.class && parameter.getAnnotations().length == 0)
-			.map((parameter) -> Difference.ofParameter(scope, parameter, "target",
-					"is sent as an argument instead of selecting the server", Replacement.TARGET));
-	}
-
-	private static Stream<Difference> controlParameters(String scope, Method method) {
-		return Stream.of(method.getParameterTypes())
-			.filter((type) -> PatternMatchUtils.simpleMatch(CONTROL_PARAMETERS, type.getName()))
-			.map(Class::getSimpleName)
-			.map((type) -> Difference.lost(scope, method.getName() + "." + type,
-					"the %s parameter of '%s'".formatted(type, method.getName()), Replacement.CALL_OPTIONS));
+			.anyMatch((annotation) -> PatternMatchUtils.simpleMatch(patterns, annotation.getType().getName()));
 	}
 
 }

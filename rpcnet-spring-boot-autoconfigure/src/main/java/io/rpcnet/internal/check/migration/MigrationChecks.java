@@ -8,7 +8,6 @@ import org.springframework.util.ClassUtils;
 import io.rpcnet.internal.check.ApplicationView;
 import io.rpcnet.internal.check.Finding;
 import io.rpcnet.internal.check.StartupCheck;
-import io.rpcnet.internal.injection.SwitchedClients;
 import io.rpcnet.internal.settings.BoundProperties;
 
 /**
@@ -37,9 +36,7 @@ public final class MigrationChecks implements StartupCheck {
 		if (dubbo && BoundProperties.areSet("rpcnet", application.environment())) {
 			checks.add(new DubboFilters());
 		}
-		if (application.beans().containsLocalBean(SwitchedClients.BEAN)) {
-			checks.add(new HttpClientReview(application));
-		}
+
 		return application.findings(checks);
 	}
 

@@ -42,28 +42,30 @@ record MvcFeatures(List<BeanOrigin> beans) {
 
 	Stream<Difference> of(List<ExportedController> controllers) {
 		Stream<Difference> interceptors = BeanOrigin.singletons(this.beans, RequestMappingHandlerMapping.class)
-			.filter((mapping) -> maps(mapping, controllers))
-			.flatMap(this::interceptors);
+			.flatMap((mapping) -> interceptors(mapping, ControllerPaths.of(Stream.of(mapping), controllers)));
 		Stream<Difference> signatures = BeanOrigin.singletons(this.beans, RequestMappingHandlerAdapter.class)
 			.flatMap((adapter) -> controllers.stream().flatMap((controller) -> signatures(controller, adapter)));
 		return Stream.concat(interceptors, signatures);
+	}
+
+	/** Return the beans without the filters that are registered for other URLs. */
+	List<BeanOrigin> withoutOtherFilters(List<ExportedController> controllers) {
+		ControllerPaths paths = ControllerPaths
+			.of(BeanOrigin.singletons(this.beans, RequestMappingHandlerMapping.class), controllers);
+		return this.beans.stream().filter((bean) -> !paths.areOutside(bean, this.beans)).toList();
 	}
 
 	private boolean hasOpenInView() {
 		return this.beans.stream().anyMatch((bean) -> bean.is(OPEN_IN_VIEW));
 	}
 
-	private static boolean maps(RequestMappingHandlerMapping mapping, List<ExportedController> controllers) {
-		return mapping.getHandlerMethods()
-			.values()
-			.stream()
-			.anyMatch((handler) -> controllers.stream()
-				.anyMatch((controller) -> handler.getBeanType().isInstance(controller.bean())));
-	}
-
-	private Stream<Difference> interceptors(RequestMappingHandlerMapping mapping) {
+	private Stream<Difference> interceptors(RequestMappingHandlerMapping mapping, ControllerPaths paths) {
+		if (paths.patterns().isEmpty()) {
+			return Stream.empty();
+		}
 		List<HandlerInterceptor> interceptors = Stream.ofNullable(mapping.getAdaptedInterceptors())
 			.flatMap(Stream::of)
+			.filter((each) -> !(each instanceof MappedInterceptor mapped && paths.areOutside(mapped)))
 			.map((each) -> (each instanceof MappedInterceptor mapped) ? mapped.getInterceptor() : each)
 			.filter((each) -> !HarmlessExtensions.contain(each.getClass()))
 			.collect(Collectors.toCollection(ArrayList::new));

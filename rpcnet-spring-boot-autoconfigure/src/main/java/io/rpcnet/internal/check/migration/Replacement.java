@@ -44,17 +44,7 @@ enum Replacement {
 
 	ORDER("RPC passes arguments by position, so give the handler's parameters the order of the contract", ""),
 
-	RAW_BYTES("Declare the same result type on both sides, or the caller gets the bytes of an encoded value", ""),
-
-	VALUE("Pass the value as an argument", ""),
-
 	QUERY("Pass the value as an argument", ""),
-
-	ELEMENTS("Let callers pass separate elements", ""),
-
-	ABSENCE("Handle that value in the handler", ""),
-
-	BINDING("Apply the defaults in the handler, and check the Jackson annotations of the class", ""),
 
 	VALIDATION("Restrict and validate the arguments with constraints, or in the handler", ""),
 

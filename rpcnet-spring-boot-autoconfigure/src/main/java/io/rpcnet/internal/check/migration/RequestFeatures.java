@@ -5,13 +5,8 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.springframework.context.annotation.Configuration;
-import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
-import org.springframework.stereotype.Component;
-import org.springframework.stereotype.Controller;
 import org.springframework.util.PatternMatchUtils;
-import org.springframework.web.bind.annotation.ControllerAdvice;
 
 import io.rpcnet.internal.contract.Supertypes;
 
@@ -32,11 +27,7 @@ record RequestFeatures(List<BeanOrigin> beans, List<ExportedController> controll
 	private static final String LOCALE = "spring.web.locale";
 
 	Stream<Difference> find() {
-		return Stream
-			.of(scopedBeans(),
-					this.controllers.stream()
-						.flatMap((controller) -> fields(controller.scope(), "", controller.type())),
-					components(), locale())
+		return Stream.of(scopedBeans(), this.controllers.stream().flatMap(RequestFeatures::fields), locale())
 			.flatMap(Function.identity());
 	}
 
@@ -46,21 +37,11 @@ record RequestFeatures(List<BeanOrigin> beans, List<ExportedController> controll
 			.map((bean) -> unavailable(Difference.APPLICATION, bean.name(), bean.scope() + "-scoped bean"));
 	}
 
-	// Any of them may be called by a handler, unlike other controllers and advice
-	private Stream<Difference> components() {
-		return this.beans.stream().filter((bean) -> {
-			MergedAnnotations annotations = MergedAnnotations.from(bean.type());
-			return annotations.isPresent(Component.class)
-					&& Stream.of(Controller.class, ControllerAdvice.class, Configuration.class)
-						.noneMatch(annotations::isPresent);
-		}).flatMap((bean) -> fields(Difference.APPLICATION, bean.name() + ".", bean.type()));
-	}
-
-	private static Stream<Difference> fields(String scope, String prefix, Class<?> owner) {
-		return Supertypes.all(owner)
+	private static Stream<Difference> fields(ExportedController controller) {
+		return Supertypes.all(controller.type())
 			.flatMap((type) -> Stream.of(type.getDeclaredFields()))
 			.filter((field) -> PatternMatchUtils.simpleMatch(PROXIES, field.getType().getName()))
-			.map((field) -> unavailable(scope, prefix + field.getName(), field.getType().getSimpleName()));
+			.map((field) -> unavailable(controller.scope(), field.getName(), field.getType().getSimpleName()));
 	}
 
 	private static Difference unavailable(String scope, String name, String kind) {

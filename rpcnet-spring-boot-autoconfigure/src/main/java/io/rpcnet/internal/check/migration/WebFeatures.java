@@ -59,11 +59,13 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 		boolean mvc = MVC_PARTS.stream()
 			.allMatch((part) -> this.beans.stream().anyMatch((bean) -> bean.is(part) && bean.singleton() != null));
 		Stream<Difference> registered = mvc ? new MvcFeatures(this.beans).of(this.controllers) : Stream.empty();
+		List<BeanOrigin> applying = mvc ? new MvcFeatures(this.beans).withoutOtherFilters(this.controllers)
+				: this.beans;
 		return Stream
 			.of(registered, mappings(), patterns(), this.controllers.stream().flatMap(WebFeatures::statuses),
 					this.controllers.stream().flatMap(WebFeatures::results),
 					this.beans.stream().flatMap(WebFeatures::server), new SecurityFilters(this.beans).find(),
-					this.beans.stream().flatMap((bean) -> extension(bean, mvc)),
+					applying.stream().flatMap((bean) -> extension(bean, mvc)),
 					this.beans.stream().flatMap((bean) -> configurer(bean, mvc)))
 			.flatMap(Function.identity());
 	}

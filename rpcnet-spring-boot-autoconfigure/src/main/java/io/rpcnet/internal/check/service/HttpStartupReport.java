@@ -56,6 +56,9 @@ public record HttpStartupReport(HttpSettings settings, OfferedContracts contract
 		}
 		warnAboutDefaultRule(findings);
 		warnAboutTimeouts(findings);
+		this.contracts.omissions()
+			.forEach((contract, messages) -> messages.forEach(
+					(message) -> findings.add(Finding.warning(StartupWarning.HTTP_OMITTED_METHOD, contract, message))));
 		return findings;
 	}
 

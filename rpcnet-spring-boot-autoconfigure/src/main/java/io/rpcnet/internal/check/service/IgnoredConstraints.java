@@ -2,6 +2,7 @@ package io.rpcnet.internal.check.service;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import jakarta.validation.Validator;
 
@@ -11,7 +12,9 @@ import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ValidatedMethod;
 import io.rpcnet.internal.contract.Validators;
+import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.server.route.RouteTable;
+import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.service.HandlerProperties;
 
 /**
@@ -29,6 +32,7 @@ final class IgnoredConstraints implements StartupCheck {
 			for (Contract contract : service.contracts()) {
 				if (validator && ValidatedMethod.of(contract.methods().get(0), service.type(), byDefault) != null) {
 					findings.addAll(UnsupportedConstraints.find(contract, service.type()));
+					findings.addAll(rejected(contract, Objects.requireNonNull(application.routes())));
 				}
 				else if (!validator && byDefault) {
 					findings.addAll(MissingValidator.find(contract, service.type()));
@@ -36,6 +40,18 @@ final class IgnoredConstraints implements StartupCheck {
 			}
 		}
 		return findings;
+	}
+
+	// The validator rejects a whole class, so its methods have the same problem
+	private static List<Finding> rejected(Contract contract, RouteTable routes) {
+		List<ServiceMethod> methods = routes.methods(contract)
+			.filter((each) -> each.constraintProblem() != null)
+			.toList();
+		return methods.isEmpty() ? List.of()
+				: List.of(Finding.error(StartupWarning.IGNORED_CONSTRAINT, contract.name(),
+						"Some constraints of the methods %s in %s are not applied to RPC calls. %s".formatted(
+								methods.stream().map((each) -> each.contractMethod().name()).toList(),
+								routes.serviceType(contract).getName(), methods.get(0).constraintProblem())));
 	}
 
 }

@@ -21,14 +21,13 @@ import io.rpcnet.internal.settings.OptionalBeans;
  */
 final class RetryableContracts implements StartupCheck {
 
-	/**
-	 * The annotations of Spring Framework and of Spring Retry, and the beans that apply
-	 * them.
-	 */
+	static final String FRAMEWORK = "org.springframework.resilience.annotation.RetryAnnotationBeanPostProcessor";
+
+	static final String SPRING_RETRY = "org.springframework.retry.annotation.RetryConfiguration";
+
+	/** The annotations, and the beans that apply them. */
 	private static final Map<String, String> APPLIED_BY = Map.of("org.springframework.resilience.annotation.Retryable",
-			"org.springframework.resilience.annotation.RetryAnnotationBeanPostProcessor",
-			"org.springframework.retry.annotation.Retryable",
-			"org.springframework.retry.annotation.RetryConfiguration");
+			FRAMEWORK, "org.springframework.retry.annotation.Retryable", SPRING_RETRY);
 
 	@Override
 	public List<Finding> check(ApplicationView application) {

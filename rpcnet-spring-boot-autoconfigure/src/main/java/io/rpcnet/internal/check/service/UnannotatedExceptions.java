@@ -32,9 +32,11 @@ final class UnannotatedExceptions implements StartupCheck {
 		Map<Class<?>, Set<String>> routes = new LinkedHashMap<>();
 		for (Contract contract : application.contracts()) {
 			for (ContractMethod method : contract.methods()) {
-				DeclaredError.thrownBy(contract.type(), method.javaMethod())
-					.filter((thrown) -> (isChecked(thrown) || isOfApplication(thrown)) && !isReceived(thrown, listed))
-					.forEach((thrown) -> routes.computeIfAbsent(thrown, (key) -> new TreeSet<>()).add(method.route()));
+				for (Class<?> thrown : DeclaredError.thrownBy(contract.type(), method.javaMethod()).toList()) {
+					if ((isChecked(thrown) || isOfApplication(thrown)) && !isReceived(thrown, listed)) {
+						routes.computeIfAbsent(thrown, (key) -> new TreeSet<>()).add(method.route());
+					}
+				}
 			}
 		}
 		List<Finding> findings = new ArrayList<>();

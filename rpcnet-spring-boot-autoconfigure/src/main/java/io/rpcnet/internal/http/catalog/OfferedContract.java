@@ -1,5 +1,6 @@
 package io.rpcnet.internal.http.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,7 +15,6 @@ import tools.jackson.databind.ObjectMapper;
 
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.log.Printable;
-import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.RelaxedName;
 
 /**
@@ -46,10 +46,12 @@ public record OfferedContract(String name, int version, SortedMap<String, Offere
 	}
 
 	/**
-	 * Log the methods of a contract that are not offered: one line for all channels, and
-	 * a warning for each obstacle that the application may not be aware of.
+	 * Log the channels of a contract, which are never offered.
+	 * @return a warning for each other obstacle, which the application may not be aware
+	 * of
 	 */
-	static void logOmitted(Catalog.ContractEntry contract, boolean atStartup) {
+	static List<String> reportOmitted(Catalog.ContractEntry contract) {
+		List<String> warnings = new ArrayList<>();
 		Map<String, List<Catalog.MethodEntry>> byObstacle = contract.methods()
 			.stream()
 			.collect(Collectors.groupingBy((entry) -> Objects.requireNonNullElse(OfferedMethod.obstacle(entry), ""),
@@ -62,13 +64,11 @@ public record OfferedContract(String name, int version, SortedMap<String, Offere
 			if (OfferedMethod.isChannel(entries.get(0))) {
 				logger.info("{}", message);
 			}
-			else if (!atStartup) {
-				logger.warn("{}", message);
-			}
 			else {
-				StartupWarning.HTTP_OMITTED_METHOD.reportFor(contract.name(), logger, "{}", message);
+				warnings.add(message);
 			}
 		});
+		return warnings;
 	}
 
 	/**

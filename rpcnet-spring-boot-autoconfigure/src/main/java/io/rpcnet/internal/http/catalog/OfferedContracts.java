@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -31,10 +32,12 @@ public final class OfferedContracts {
 	/** The versions of each contract of this node, none if it is not offered. */
 	private final SortedMap<String, List<OfferedContract>> own = new TreeMap<>();
 
+	private final Map<String, List<String>> omissions = new TreeMap<>();
+
 	private final @Nullable ForwardedContracts forwarded;
 
 	/**
-	 * Describe the contracts of this node, and log which methods are not offered.
+	 * Describe the contracts of this node.
 	 * @param forwarded the contracts of other nodes, or null if this is not a director
 	 */
 	public OfferedContracts(HttpSettings settings, RouteTable routes, ObjectMapper json,
@@ -46,7 +49,8 @@ public final class OfferedContracts {
 			List<OfferedContract> versions = this.own.computeIfAbsent(contract.name(), (name) -> new ArrayList<>());
 			if (settings.offers(contract.name())) {
 				Catalog.ContractEntry entry = catalog.describe(contract);
-				OfferedContract.logOmitted(entry, true);
+				this.omissions.computeIfAbsent(contract.name(), (name) -> new ArrayList<>())
+					.addAll(OfferedContract.reportOmitted(entry));
 				versions.add(OfferedContract.of(entry, json));
 				routes.prepareFormat(contract,
 						settings.properties().lenient() ? PayloadCodecs.LENIENT_JSON : PayloadCodecs.STRICT_JSON);
@@ -57,6 +61,11 @@ public final class OfferedContracts {
 	/** Return the names of this node's contracts that are offered. */
 	public List<String> ownNames() {
 		return this.own.keySet().stream().filter(this.settings::offers).toList();
+	}
+
+	/** Return the warnings about methods that are not offered, by contract. */
+	public Map<String, List<String>> omissions() {
+		return this.omissions;
 	}
 
 	/** Return the names of all contracts of the application. */

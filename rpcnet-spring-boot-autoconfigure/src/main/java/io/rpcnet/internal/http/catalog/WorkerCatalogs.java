@@ -193,7 +193,8 @@ final class WorkerCatalogs {
 		if (!now.isEmpty() && !now.equals(this.merged)) {
 			now.stream()
 				.filter((entry) -> !this.merged.contains(entry))
-				.forEach((entry) -> OfferedContract.logOmitted(entry, false));
+				.flatMap((entry) -> OfferedContract.reportOmitted(entry).stream())
+				.forEach((message) -> logger.warn("{}", message));
 			this.merged = now;
 			this.versions = now.stream().map((entry) -> OfferedContract.of(entry, this.reader.json())).toList();
 		}

@@ -14,7 +14,9 @@ import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.RequestAttribute;
+import org.springframework.web.bind.annotation.RequestHeader;
 import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcService;
@@ -64,6 +66,13 @@ class ControllerFeaturesTests {
 			.withMessageNotContaining("@RequestAttribute");
 	}
 
+	@Test
+	void headerParameterIsAnErrorOnlyInAController() {
+		assertThat(findings(OrderService.class)).extracting(Finding::severity).containsExactly(Severity.WARNING);
+		assertThatRuntimeException().isThrownBy(() -> findings(OrderController.class))
+			.withStackTraceContaining("[caller-chosen-parameter:Orders]");
+	}
+
 	private List<Finding> findings(Class<?>... beans) {
 		return new ControllerFeatures()
 			.check(new ApplicationView(this.nodes.start(Application.class, (builder) -> builder.sources(beans))));
@@ -110,6 +119,27 @@ class ControllerFeaturesTests {
 		@ExceptionHandler
 		void handle(IllegalStateException failure) {
 		}
+
+	}
+
+	interface Orders {
+
+		void cancel(@RequestHeader String user);
+
+	}
+
+	@RpcService
+	static class OrderService implements Orders {
+
+		@Override
+		public void cancel(String user) {
+		}
+
+	}
+
+	@RpcService
+	@RestController
+	static class OrderController extends OrderService {
 
 	}
 

@@ -98,13 +98,13 @@ class ControllerReviewTests {
 						application/byAnnotation.ExceptionHandler  RpcExceptionMapper
 						!application/filter                        access rule
 						!application/registered                    access rule
+						!application/closing                       access rule
 						!application/valves                        WebServerFactoryCustomizer.*access rule
 						application/errors                         RpcExceptionMapper
 						application/converter                      RpcMapperCustomizer
 						application/localeResolver                 LocaleContextHolder
 						application/locale                         spring.web.locale
 						application/basket                         request-scoped bean
-						application/basket.request                 HttpServletRequest
 						Accounts/request                           HttpServletRequest
 						Accounts/close.path                        pattern in the path
 						!application/web.getValidator              validate
@@ -121,19 +121,26 @@ class ControllerReviewTests {
 						Uploads/UploadController.ExceptionHandler  RpcExceptionMapper
 						!Uploads/UploadController.ModelAttribute   RpcCallLocal
 						""");
-		assertThat(output).doesNotContain("[multipart-limit");
+
 	}
 
 	@Test
 	@Tag("slow")
 	void lazyBeansAreReportedWithoutBeingCreated() {
 		ConfigurableApplicationContext shop = this.nodes.start(Shop.class, "--spring.main.lazy-initialization=true",
-				"--spring.servlet.multipart.max-file-size=-1", "--spring.servlet.multipart.max-request-size=1KB",
+
 				"--rpcnet.warnings.ignore=controller-feature");
 		assertThat(new MigrationChecks().check(new ApplicationView(shop))).extracting(Finding::subject)
 			.contains("application/global.InitBinder", "application/web.addArgumentResolvers",
-					"application/web.addInterceptors", "Uploads");
+					"application/web.addInterceptors");
 		assertThat(shop.getBeanFactory().getSingletonNames()).doesNotContain("global", "errors");
+	}
+
+	@Test
+	@Tag("slow")
+	void filterThatCoversTheServletPathIsReported() {
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class, "--spring.mvc.servlet.path=/admin"))
+			.withStackTraceContaining("[controller-feature:application/admin]");
 	}
 
 	@Test
@@ -151,9 +158,6 @@ class ControllerReviewTests {
 	@RequestScope
 	@Component("basket")
 	static class Basket {
-
-		@Autowired
-		HttpServletRequest request;
 
 	}
 
@@ -336,6 +340,7 @@ class ControllerReviewTests {
 		public void addInterceptors(InterceptorRegistry registry) {
 			registry.addInterceptor(new LocaleChangeInterceptor()).addPathPatterns("/account");
 			registry.addInterceptor(new LocaleChangeInterceptor()).addPathPatterns("/upload");
+			registry.addInterceptor(new LocaleChangeInterceptor()).addPathPatterns("/admin/**");
 		}
 
 		@Override
@@ -368,6 +373,23 @@ class ControllerReviewTests {
 		@Bean
 		FilterRegistrationBean<Filter> registered() {
 			return new FilterRegistrationBean<>(filter());
+		}
+
+		@Bean
+		FilterRegistrationBean<Filter> admin() {
+			return filterOf("/admin/*");
+		}
+
+		@Bean
+		FilterRegistrationBean<Filter> closing() {
+			return filterOf("/admin/*", "/close/7");
+		}
+
+		private static FilterRegistrationBean<Filter> filterOf(String... patterns) {
+			FilterRegistrationBean<Filter> registration = new FilterRegistrationBean<>(
+					(request, response, chain) -> chain.doFilter(request, response));
+			registration.addUrlPatterns(patterns);
+			return registration;
 		}
 
 		@Bean

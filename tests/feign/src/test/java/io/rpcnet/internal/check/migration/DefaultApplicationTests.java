@@ -55,8 +55,7 @@ class DefaultApplicationTests {
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.standalone()
 		.properties("rpcnet.warnings.fail=true",
-				"rpcnet.warnings.ignore=plaintext,lost-property:*.hateoas.TemplateVariable,"
-						+ "controller-feature:Articles/nulls,controller-feature:Articles/find.query.binding,"
+				"rpcnet.warnings.ignore=plaintext,lost-property:*.hateoas.TemplateVariable," + ""
 						+ "controller-feature:Rates/paths",
 				"rpcnet.client.timeout=60s", "rpcnet.client.wait-for-worker=60s");
 

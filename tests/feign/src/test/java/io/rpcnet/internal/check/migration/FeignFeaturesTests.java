@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -94,7 +95,6 @@ class FeignFeaturesTests {
 		WarningItems.assertReported(output,
 				"""
 						!application/tenant                              RequestInterceptor 'tenant' does not apply.*RpcCallLocal
-						Stock/parameters                                 with sold.*by position
 						!application/defaultHeader                       RpcCallLocal
 						!application/defaultOAuth2AccessTokenInterceptor token
 						!application/transformer                         RpcCallLocal
@@ -217,6 +217,23 @@ class FeignFeaturesTests {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Merged.class))
 			.havingRootCause()
 			.withMessageContaining("[merged-clients:Prices]");
+	}
+
+	@Test
+	void callDuringInitializationFailsWithTheErrorsOfItsClient() {
+		assertThatRuntimeException()
+			.isThrownBy(
+					() -> this.nodes.start(EarlyCaller.class, (builder) -> builder.sources(Merged.class, Tenant.class)))
+			.withStackTraceContaining("[merged-clients:Prices]")
+			.withStackTraceContaining("[http-client-option:application/");
+	}
+
+	static class EarlyCaller {
+
+		EarlyCaller(@Qualifier("pricesFeignClient") Prices prices) {
+			prices.price();
+		}
+
 	}
 
 	@EnableAutoConfiguration

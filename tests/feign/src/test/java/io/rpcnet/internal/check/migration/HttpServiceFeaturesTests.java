@@ -65,7 +65,6 @@ class HttpServiceFeaturesTests {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Customized.class,
 				this.nodes.certificate("localhost"), "--spring.http.clients.read-timeout=2s"));
 		WarningItems.assertReported(output, """
-				Taxes/parameters             with tax.*by position
 				!application/restGroups      Cannot be checked: HttpServiceGroupConfigurer
 				!application/webGroups       Cannot be checked: HttpServiceGroupConfigurer
 				!application/restHeader      Cannot be checked: RestClientCustomizer

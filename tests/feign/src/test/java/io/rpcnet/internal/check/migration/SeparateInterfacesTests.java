@@ -1,9 +1,5 @@
 package io.rpcnet.internal.check.migration;
 
-import java.time.DayOfWeek;
-import java.util.List;
-import java.util.Optional;
-
 import feign.FeignException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -17,7 +13,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.stereotype.Component;
 import org.springframework.web.bind.annotation.CookieValue;
-import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestHeader;
@@ -59,33 +54,21 @@ class SeparateInterfacesTests {
 	void callerReportsWhatOnlyItsHttpClientApplies(CapturedOutput output) {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Caller.class, "--rpcnet.client.timeout=60s",
 				"--rpcnet.client.contracts.Bank.protocol=rpc", "--rpcnet.client.contracts.Bank.addresses=127.0.0.1:1"));
-		WarningItems.assertReported(output,
-				JSON + """
-						Bank/parameters                   with between.from, to., note.token, session, text., rate.currency, amount.. RPC passes
-						Bank/bytes                        raw bytes from 'statement'. Declare the same
-						Bank/note.token.header            by position
-						Bank/note.session.header          by position
-						Bank/rate.currency.defaultValue   Pass the value
-						!Bank/open.query                  Pass the value
-						!Bank/flagged.query               Pass the value
-						Bank/open.Retryable               RpcException
-						Bank/BankClient.Retryable         RpcException
-						application/teller.pay.Retryable  RpcException
-						""");
+		WarningItems.assertReported(output, JSON + """
+				Bank/note.token.header            by position
+				Bank/note.session.header          by position
+				!Bank/open.query                  Pass the value
+				!Bank/flagged.query               Pass the value
+				Bank/open.Retryable               RpcException
+				Bank/BankClient.Retryable         RpcException
+				application/teller.pay.Retryable  RpcException
+				""");
 	}
 
 	@Test
 	void serviceReportsWhatOnlyItsControllerApplies(CapturedOutput output) {
 		this.nodes.webServer().start(BankController.class);
-		WarningItems.assertReported(output,
-				JSON + """
-						Bank/parameters          for due.first, second, third., find.ids, names, kinds., transfer.from, to.. RPC passes arguments by position
-						Bank/nulls               to find.ids., find.kinds., find.names.. Restrict
-						Bank/find.ids.empty      empty instead of absent
-						Bank/find.names.empty    empty instead of absent
-						Bank/find.names.commas   separate elements
-						Bank/find.kinds.commas   separate elements
-						""");
+		WarningItems.assertReported(output, JSON);
 	}
 
 	@RpcContract(name = "Bank")
@@ -95,15 +78,6 @@ class SeparateInterfacesTests {
 		@GetExchange("/note")
 		String note(@RequestHeader("Authorization") String token, @CookieValue String session,
 				@RequestParam String text);
-
-		@GetExchange("/rate")
-		String rate(@RequestParam(defaultValue = "EUR") String currency, @RequestParam(defaultValue = "1") int amount);
-
-		@GetExchange("/statement")
-		byte[] statement();
-
-		@GetExchange("/tagged")
-		String tagged(@RequestParam String owner, @RequestParam List<String> tags);
 
 		@GetExchange("/orders?status=OPEN")
 		@Retryable(excludes = HttpClientErrorException.Conflict.class)
@@ -139,14 +113,6 @@ class SeparateInterfacesTests {
 
 		void transfer(String from, String to);
 
-		@GetMapping("/find")
-		void find(@RequestParam(required = false) List<Long> ids, @RequestParam Optional<String[]> names,
-				@RequestParam(defaultValue = "all") List<String> kinds);
-
-		@GetMapping("/due")
-		void due(@RequestParam(required = false) DayOfWeek first,
-				@RequestParam(defaultValue = "MONDAY") DayOfWeek second, @RequestParam DayOfWeek third);
-
 	}
 
 	@RpcService
@@ -158,14 +124,6 @@ class SeparateInterfacesTests {
 		@Override
 		@PostMapping("/transfer")
 		public void transfer(@RequestParam String from, @RequestParam String to) {
-		}
-
-		@Override
-		public void find(List<Long> ids, Optional<String[]> names, List<String> kinds) {
-		}
-
-		@Override
-		public void due(DayOfWeek first, DayOfWeek second, DayOfWeek third) {
 		}
 
 	}

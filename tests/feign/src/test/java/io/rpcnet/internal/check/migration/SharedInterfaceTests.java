@@ -10,7 +10,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.web.bind.annotation.ModelAttribute;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -38,17 +37,11 @@ class SharedInterfaceTests {
 	@Test
 	void argumentsThatHttpWouldNotPassAreReported(CapturedOutput output) {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(BankController.class));
-		WarningItems.assertReported(output,
-				"""
-						!Bank/transfer.names         receives 'from' as 'to', 'to' as 'from'. RPC passes
-						!Bank/order.names            receives 'user' as 'order', 'order' as 'user'. RPC passes
-						Bank/nulls                   to search.ids., search.values.. Restrict
-						Bank/paths                   to store.file.. Restrict
-						Bank/bodies                  to store.text.. Restrict
-						Bank/list.plain.binding      replace their default values.*Apply the defaults
-						Bank/count.annotated.binding replace their default values.*Apply the defaults
-						Bank/parameters              for order.first, second., search.values, ids, codes., store.owner, file, text., transfer.to, from.. RPC
-						""");
+		WarningItems.assertReported(output, """
+				!Bank/transfer.names         receives 'from' as 'to', 'to' as 'from'. RPC passes
+				!Bank/order.names            receives 'user' as 'order', 'order' as 'user'. RPC passes
+				Bank/paths                   to store.file.. Restrict
+				""");
 	}
 
 	@RpcContract(name = "Bank")
@@ -65,19 +58,6 @@ class SharedInterfaceTests {
 
 		@PostExchange("/files/{owner}/{name}")
 		void store(@PathVariable UUID owner, @PathVariable("name") String name, @RequestBody String content);
-
-		@GetExchange("/list")
-		void list(Filter plain, @RequestParam int limit);
-
-		@GetExchange("/count")
-		void count(@ModelAttribute Filter annotated);
-
-		@PostExchange("/count")
-		void countPosted(@RequestBody Filter body);
-
-	}
-
-	public record Filter(String status) {
 
 	}
 
@@ -100,18 +80,6 @@ class SharedInterfaceTests {
 
 		@Override
 		public void store(UUID owner, String file, String text) {
-		}
-
-		@Override
-		public void list(Filter plain, int limit) {
-		}
-
-		@Override
-		public void count(Filter annotated) {
-		}
-
-		@Override
-		public void countPosted(Filter body) {
 		}
 
 	}

@@ -1,4 +1,4 @@
-package io.rpcnet.lifecycle;
+package io.rpcnet.internal.check.service;
 
 import java.util.List;
 import java.util.Map;

@@ -1,17 +1,18 @@
-package io.rpcnet.lifecycle;
+package io.rpcnet.internal.check.service;
 
+import java.util.List;
 import java.util.stream.Stream;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.health.contributor.HealthContributors;
 import org.springframework.boot.health.registry.HealthContributorRegistry;
 import org.springframework.boot.health.registry.ReactiveHealthContributorRegistry;
 
+import io.rpcnet.internal.check.ApplicationView;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.StartupCheck;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 
@@ -24,27 +25,27 @@ import io.rpcnet.internal.readiness.ClusterReadiness;
  * @param reactive the reactive health contributors
  * @param cluster determines the status of {@code rpcnetCluster}
  */
-record ReadinessGroupCheck(ObjectProvider<HealthEndpointGroups> groups,
+public record ReadinessGroupCheck(ObjectProvider<HealthEndpointGroups> groups,
 		ObjectProvider<HealthContributorRegistry> blocking, ObjectProvider<ReactiveHealthContributorRegistry> reactive,
-		ObjectProvider<ClusterReadiness> cluster) implements SmartInitializingSingleton {
+		ObjectProvider<ClusterReadiness> cluster) implements StartupCheck {
 
-	static final String MODE = "rpcnet.lifecycle.readiness-mode";
-
-	private static final Logger logger = LoggerFactory.getLogger(LifecycleAutoConfiguration.class);
+	public static final String MODE = "rpcnet.lifecycle.readiness-mode";
 
 	@Override
-	public void afterSingletonsInstantiated() {
+	public List<Finding> check(ApplicationView application) {
 		HealthEndpointGroups all = this.groups.getIfUnique();
 		HealthEndpointGroup readiness = (all != null) ? all.get("readiness") : null;
-		if (readiness != null) {
-			Stream
-				.concat(this.blocking.stream(),
-						this.reactive.stream().map(ReactiveHealthContributorRegistry::asHealthContributors))
-				.flatMap((registry) -> members(readiness, "", registry))
-				.distinct()
-				.filter((member) -> !isHarmless(member))
-				.forEach(ReadinessGroupCheck::warn);
+		if (readiness == null) {
+			return List.of();
 		}
+		return Stream
+			.concat(this.blocking.stream(),
+					this.reactive.stream().map(ReactiveHealthContributorRegistry::asHealthContributors))
+			.flatMap((registry) -> members(readiness, "", registry))
+			.distinct()
+			.filter((member) -> !isHarmless(member))
+			.map(ReadinessGroupCheck::describe)
+			.toList();
 	}
 
 	// A group can contain a part of a composite, such as 'db/primary'
@@ -68,12 +69,12 @@ record ReadinessGroupCheck(ObjectProvider<HealthEndpointGroups> groups,
 		};
 	}
 
-	private static void warn(String member) {
-		StartupWarning.INEFFECTIVE_PROPERTY.reportFor(MODE + "/" + member, logger,
-				"'{}' is 'strict', but this node still gets calls while '{}' fails its readiness probe. "
+	private static Finding describe(String member) {
+		return Finding.warning(StartupWarning.INEFFECTIVE_PROPERTY, MODE + "/" + member,
+				("'%s' is 'strict', but this node still gets calls while '%s' fails its readiness probe. "
 						+ "Callers follow Spring's availability state, not the readiness health group. To stop "
-						+ "calls, publish an AvailabilityChangeEvent with ReadinessState.REFUSING_TRAFFIC",
-				MODE, member);
+						+ "calls, publish an AvailabilityChangeEvent with ReadinessState.REFUSING_TRAFFIC")
+					.formatted(MODE, member));
 	}
 
 }
