@@ -7,11 +7,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
-import tools.jackson.databind.JacksonModule;
-import tools.jackson.databind.json.JsonMapper;
+import org.springframework.util.ClassUtils;
 
 import io.rpcnet.internal.log.StartupWarnings;
+import io.rpcnet.internal.settings.OptionalBeans;
 
 /**
  * Runs the checks of an application context, and applies the severity of each finding and
@@ -21,6 +22,11 @@ import io.rpcnet.internal.log.StartupWarnings;
 public final class StartupCheckRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(StartupCheckRunner.class);
+
+	/** The beans that determine the JSON of HTTP, with which payloads are compared. */
+	private static final List<String> JSON_BEANS = List.of("tools.jackson.databind.JacksonModule",
+			"tools.jackson.databind.json.JsonMapper", "org.springframework.http.codec.ServerCodecConfigurer",
+			"org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter");
 
 	private final ApplicationView application;
 
@@ -63,11 +69,10 @@ public final class StartupCheckRunner {
 
 	private void checkClientsEarly() {
 		try {
-			createBeans(JacksonModule.class);
-			createBeans(JsonMapper.class);
+			JSON_BEANS.forEach(this::createBeans);
 		}
 		catch (BeanCreationException ex) {
-			// The checks need the application's mapper, which needs the calling bean
+			// The checks need one of these beans, which needs the calling bean
 			if (ex.contains(BeanCurrentlyInCreationException.class)) {
 				return;
 			}
@@ -77,9 +82,11 @@ public final class StartupCheckRunner {
 	}
 
 	// getBeansOfType() would skip the beans that are in creation
-	private void createBeans(Class<?> type) {
-		for (String name : this.application.beans().getBeanNamesForType(type, false, false)) {
-			this.application.beans().getBean(name);
+	private void createBeans(String type) {
+		ConfigurableListableBeanFactory beans = this.application.beans();
+		if (OptionalBeans.exist(beans, type)) {
+			Class<?> resolved = ClassUtils.resolveClassName(type, beans.getBeanClassLoader());
+			List.of(beans.getBeanNamesForType(resolved, false, false)).forEach(beans::getBean);
 		}
 	}
 

@@ -20,6 +20,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ByteArrayResource;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import tools.jackson.databind.module.SimpleModule;
 
 import io.rpcnet.NodesExtension;
@@ -83,10 +84,12 @@ class StartupErrorsTests {
 		assertThat(shop.getBean(Shop.class).sales).isEmpty();
 	}
 
-	@Test
-	void beanThatTheJsonMapperNeedsCanCall() {
+	@ParameterizedTest
+	@ValueSource(classes = { ModuleCaller.class, WebCaller.class })
+	void beanThatTheChecksNeedCanCall(Class<?> caller) {
 		ConfigurableApplicationContext shop = this.nodes.start(Shop.class);
-		call(shop, ModuleCaller.class);
+		this.nodes.webServer();
+		call(shop, caller);
 		assertThat(shop.getBean(Shop.class).sales).containsExactly("tea");
 	}
 
@@ -185,6 +188,15 @@ class StartupErrorsTests {
 		@Bean
 		SimpleModule module(@RpcClient Till till) {
 			return new SimpleModule("sales" + till.sell("tea"));
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	static class WebCaller implements WebMvcConfigurer {
+
+		WebCaller(@RpcClient Till till) {
+			till.sell("tea");
 		}
 
 	}
