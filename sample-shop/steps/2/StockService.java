@@ -29,7 +29,7 @@ class StockService implements Stock {
 
 	private void imitateSlowQuery() {
 		try {
-			Thread.sleep(60_000);
+			Thread.sleep(3_000);
 		}
 		catch (InterruptedException ex) {
 			throw new CancellationException();

@@ -50,9 +50,8 @@ public @interface RpcMethod {
 	 * the node for its methods. A one-way call is retried only if it was not sent or
 	 * another region rejected it.
 	 * <p>
-	 * A handler that has started runs to its end, unless a timeout is set for the call,
-	 * its method or its contract, or {@code rpcnet.client.timeout} is changed. The
-	 * default timeout, and a deadline that the call inherits, limit only the time until
+	 * A handler that has started runs to its end, unless a timeout is set for the call or
+	 * its method. Any other timeout, and a deadline that the call inherits, limit only the time until
 	 * the handler starts. The server logs a warning if a timeout or a drain stops the
 	 * handler. It logs a failure of the handler at DEBUG, or at ERROR for an unexpected
 	 * exception.
@@ -85,10 +84,10 @@ public @interface RpcMethod {
 	 * The timeout of a stream starts at the subscription, even if the subscriber has not
 	 * requested an item yet.
 	 * <p>
-	 * For an upload, which has a stream parameter and one result, the default timeout of
-	 * 10 seconds restarts with each item that the caller sends. The call still times out
-	 * if the handler needs more than 10 seconds to process the items that it has already
-	 * received. A configured timeout never restarts.
+	 * For an upload, which has a stream parameter and one result, this timeout covers the
+	 * whole transfer. That of the client or the contract instead restarts with each item
+	 * that the caller sends, so the handler has that time to process the items that it
+	 * has already received.
 	 * <p>
 	 * With {@code none}, the method has no timeout, as a quiet subscription needs. The
 	 * timeouts of the client and the contract then do not apply. The method's own

@@ -75,7 +75,7 @@ import org.springframework.stereotype.Component;
  * {@code RPCNET_SERVER_HANDLERS_CONTRACTS_SHOPSTOCK_METHODS_COUNT_INTERRUPTONCANCEL}.
  * <ul>
  * <li>The property also applies to virtual threads, where an interrupt closes the socket
- * in use. The node warns at startup if interrupts are enabled there by default.</li>
+ * in use.</li>
  * <li>The property also applies to a custom {@code rpcHandlerScheduler}, whose tasks are
  * interrupted by disposing them. A custom scheduler that interrupts its threads on
  * shutdown also interrupts handlers that outlast the graceful shutdown.</li>

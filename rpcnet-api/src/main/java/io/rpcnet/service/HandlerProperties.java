@@ -17,8 +17,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param queueCapacity Maximum number of waiting calls per handler thread. Additional
  * calls fail with a retryable 'RESOURCE_EXHAUSTED'. Has no effect with virtual threads.
  * @param interruptOnCancel Whether to interrupt a blocking handler when its call is
- * cancelled or times out. Defaults to true, unless the application has a 'DataSource' or
- * a transaction manager.
+ * cancelled or times out. An interrupt can leave its work half done.
  * @param contracts Handler properties by contract name. Each entry supports
  * 'max-concurrent-requests', which also counts streams, 'interrupt-on-cancel', and
  * 'methods', which sets the same two properties by method name. Case, dashes and dots in
@@ -39,7 +38,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("rpcnet.server.handlers")
 public record HandlerProperties(@Nullable Integer maxThreads, @DefaultValue("10000") int queueCapacity,
-		@Nullable Boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts,
+		boolean interruptOnCancel, @DefaultValue Map<String, Contract> contracts,
 		@DefaultValue("true") boolean earlyRejection, @DefaultValue("true") boolean validateArguments,
 		@Nullable Boolean openEntityManager, boolean adaptiveLimit) {
 

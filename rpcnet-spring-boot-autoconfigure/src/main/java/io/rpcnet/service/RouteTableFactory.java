@@ -25,12 +25,9 @@ import io.rpcnet.internal.operations.NodeService;
 import io.rpcnet.internal.readiness.ClusterReadiness;
 import io.rpcnet.internal.schema.ContractSchemas;
 import io.rpcnet.internal.security.AccessRules;
-import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.server.route.ArgumentChecksFactory;
 import io.rpcnet.internal.server.route.HandlerSettings;
-import io.rpcnet.internal.server.route.InterruptPolicy;
 import io.rpcnet.internal.server.route.RouteTable;
-import io.rpcnet.internal.settings.OptionalBeans;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wiring.ListedErrorsReader;
 import io.rpcnet.transport.ServerProperties;
@@ -71,18 +68,10 @@ record RouteTableFactory(ConfigurableApplicationContext application, ObjectProvi
 		addBuiltInServices(routes, beans);
 		this.rules.ifAvailable(routes::protect);
 		new ArgumentChecksFactory(beans).install(routes, properties);
-		configureHandlers(routes, properties, HandlerSchedulers.isVirtual(handlers));
+		routes.apply(properties, HandlerSettings.read(this.application.getEnvironment(), routes));
+		routes.watchHiddenQueues(properties.adaptiveLimit());
 		this.application.addApplicationListener(new FormatPreparation(routes));
 		return routes;
-	}
-
-	private void configureHandlers(RouteTable routes, HandlerProperties properties, boolean virtual) {
-		HandlerSettings settings = HandlerSettings.read(this.application.getEnvironment(), routes);
-		String database = (properties.interruptOnCancel() != null) ? null
-				: OptionalBeans.findName(this.application.getBeanFactory(), InterruptPolicy.DATABASE_TYPES);
-		InterruptPolicy interrupts = InterruptPolicy.read(properties, settings, database, routes, virtual);
-		routes.apply(interrupts, settings, properties.earlyRejection());
-		routes.watchHiddenQueues(properties.adaptiveLimit());
 	}
 
 	private void addBuiltInServices(RouteTable routes, BeanFactory beans) {

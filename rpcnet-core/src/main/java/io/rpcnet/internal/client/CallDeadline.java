@@ -26,7 +26,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param begun when the call was made, in nanoseconds of {@code System.nanoTime()}
  * @param firstItem the time limit for the first item of a stream, or null for none
  * @param onlyToStart whether it limits only the wait of a one-way call for its handler,
- * because no timeout was set for the call
+ * because no timeout was set for the call or its method
  * @param progress when the caller last sent an item, if that restarts the time for the
  * first item
  */
@@ -44,16 +44,16 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		Duration explicit = (chosen != null && !InternalRpcContext.inheritsDeadline(chosen)) ? chosen.remaining()
 				: null;
 		boolean single = interaction == Interaction.REQUEST_RESPONSE || interaction == Interaction.FIRE_AND_FORGET;
-		boolean whole = single || explicit != null || settings.wholeStream();
+		boolean general = explicit == null && !settings.ofMethod();
+		boolean whole = single || !general;
 		Duration timeout = (explicit != null) ? explicit : settings.timeout();
 		Duration own = (whole && !timeout.equals(ContractMethod.NO_TIMEOUT)) ? timeout : null;
-		boolean byDefault = explicit == null && settings.hasDefaultTimeout();
 		RpcContext handled = caller.call();
 		boolean inherits = single || own != null || (handled != null && !InternalRpcContext.inheritsDeadline(handled));
 		Duration limit = earlier(own, inherits ? inherited(caller) : null);
 		return in(limit, explicit == null && limit == own, whole ? null : timeout,
-				interaction == Interaction.FIRE_AND_FORGET && byDefault,
-				interaction == Interaction.REQUEST_CHANNEL && byDefault);
+				interaction == Interaction.FIRE_AND_FORGET && general,
+				interaction == Interaction.REQUEST_CHANNEL && general);
 	}
 
 	/** Return the time left for the call that a caller handles, or null for any time. */
@@ -66,7 +66,7 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 
 	/** Return the deadline of a request that is passed on. */
 	static CallDeadline of(CallMetadata received) {
-		return in(received.remaining(), false, null, received.defaultTimeout(), false);
+		return in(received.remaining(), false, null, received.onlyToStart(), false);
 	}
 
 	private static CallDeadline in(@Nullable Duration limit, boolean configured, @Nullable Duration firstItem,

@@ -87,7 +87,7 @@ final class ClientPayloads {
 			return local ? Destination.THIS_REGION : Destination.OTHER_REGION;
 		}
 		if (call.deadline().onlyToStart()) {
-			return local ? Destination.THIS_REGION_DEFAULT_TIMEOUT : Destination.OTHER_REGION_DEFAULT_TIMEOUT;
+			return local ? Destination.THIS_REGION_ONLY_TO_START : Destination.OTHER_REGION_ONLY_TO_START;
 		}
 		return local ? Destination.THIS_REGION : Destination.OTHER_REGION_ONE_WAY;
 	}

@@ -376,25 +376,6 @@ public enum StartupWarning {
 	UNVERIFIED_TOKENS,
 
 	/**
-	 * A timeout that is set for a whole contract or for all calls limits the total
-	 * duration of an upload (client streaming). Only the default timeout restarts with
-	 * each item.
-	 * <p>
-	 * Fix: Set the {@code timeout} of the upload method to the time that an upload may
-	 * take.
-	 */
-	UPLOAD_TIMEOUT,
-
-	/**
-	 * Cancelling a call interrupts its handler's virtual thread. That closes the socket
-	 * that the thread is using, even if other calls share it.
-	 * <p>
-	 * Fix: Set {@code rpcnet.server.handlers.interrupt-on-cancel} to {@code false} if
-	 * handlers share connections, or to {@code true} otherwise.
-	 */
-	VIRTUAL_THREAD_INTERRUPTS,
-
-	/**
 	 * Error: a property of an argument is write-only, so the client does not send it.
 	 * <p>
 	 * Fix: Use a separate type for the argument, in which the property is not hidden.

@@ -230,7 +230,6 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 			RetryBudget budget) {
 		MethodCodec codec = new MethodCodecs(method, this.formats, this.listed, null).preferred(own.dataMimeType());
 		codec.check(Side.CLIENT, method.route());
-		own.checkUpload(method);
 		boolean fixed = !own.addresses().isEmpty();
 		String contract = method.service();
 		int version = called.version();

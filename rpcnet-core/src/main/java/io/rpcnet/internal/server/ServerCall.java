@@ -326,7 +326,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	}
 
 	private boolean limitsOnlyStart() {
-		return this.oneWay && opened(this.metadata).defaultTimeout();
+		return this.oneWay && opened(this.metadata).onlyToStart();
 	}
 
 	private synchronized void liftDeadline() {
@@ -339,7 +339,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	/**
 	 * Decide whether the call ends because its deadline has passed. A one-way call with
-	 * the default timeout either expires or starts, but never both.
+	 * a general timeout either expires or starts, but never both.
 	 */
 	boolean tryExpire() {
 		if (!limitsOnlyStart()) {

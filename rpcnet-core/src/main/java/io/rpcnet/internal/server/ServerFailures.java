@@ -20,6 +20,7 @@ import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.security.RejectedCall;
 import io.rpcnet.internal.security.RejectedCallListener;
 import io.rpcnet.internal.wire.FailureOrigin;
+import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -39,7 +40,14 @@ final class ServerFailures {
 			return failOneWay(call, failure);
 		}
 		RpcException mapped = end(call, failure);
-		return WireErrors.encode(mapped, call.requestId(), details(call, mapped), origin(call, mapped));
+		return WireErrors.encode(isAbortedSource(call, mapped) ? new InterruptedCallException(mapped) : mapped,
+				call.requestId(), details(call, mapped), origin(call, mapped));
+	}
+
+	// The caller may resume a stream that a service passes on, as it would a direct one
+	private static boolean isAbortedSource(ServerCall call, RpcException failure) {
+		return failure instanceof NestedCallException && failure.status() == RpcStatus.ABORTED
+				&& !failure.isBusinessError() && call.serviceMethod().contractMethod().result().many();
 	}
 
 	/**
@@ -107,8 +115,8 @@ final class ServerFailures {
 		}
 		else if (call.isAbandoned() && mapped.status() == RpcStatus.DEADLINE_EXCEEDED) {
 			reportInterrupted(call,
-					("Its timeout of %d ms has passed. Raise the timeout of the caller or the method, "
-							+ "or leave it at its default to let the handler finish")
+					("Its timeout of %d ms has passed. Raise the timeout of the call or the method, "
+							+ "or remove it to let the handler finish")
 						.formatted(TimeUnit.NANOSECONDS.toMillis(call.deadline() - call.started())));
 		}
 		else if (mapped.status() != RpcStatus.INTERNAL || !call.hasLoggedError()) {

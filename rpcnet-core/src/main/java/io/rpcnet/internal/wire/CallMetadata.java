@@ -37,8 +37,8 @@ import io.rpcnet.RpcException;
  * which only confirms that the call was passed on
  * @param repeatable whether the call may be sent to several nodes, although one may have
  * executed it
- * @param defaultTimeout whether the remaining time of a one-way call is only the default,
- * and so does not limit a handler that has started
+ * @param onlyToStart whether the remaining time of a one-way call does not limit a
+ * handler that has started
  * @param arguments how the request carries its arguments
  * @param signature the hashes of the caller's interface and parameter names, or 0 for
  * none
@@ -48,7 +48,7 @@ import io.rpcnet.RpcException;
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		long remainingMillis, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
-		boolean fromRegion, boolean oneWay, boolean repeatable, boolean defaultTimeout, ArgumentForm arguments,
+		boolean fromRegion, boolean oneWay, boolean repeatable, boolean onlyToStart, ArgumentForm arguments,
 		long signature) {
 
 	/**
@@ -99,7 +99,7 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 
 	static final int ONE_WAY_ITEM = 8;
 
-	static final int DEFAULT_TIMEOUT_ITEM = 9;
+	static final int ONLY_TO_START_ITEM = 9;
 
 	/**
 	 * Create a random request id.

@@ -73,7 +73,7 @@ final class CallMetadataReader {
 
 	private boolean repeatable;
 
-	private boolean defaultTimeout;
+	private boolean onlyToStart;
 
 	private ArgumentForm arguments = ArgumentForm.UNKNOWN;
 
@@ -92,7 +92,7 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remainingMillis,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
-				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.defaultTimeout,
+				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.onlyToStart,
 				this.arguments, this.signature);
 	}
 
@@ -275,8 +275,8 @@ final class CallMetadataReader {
 		else if (type == CallMetadata.ONE_WAY_ITEM) {
 			this.oneWay = true;
 		}
-		else if (type == CallMetadata.DEFAULT_TIMEOUT_ITEM) {
-			this.defaultTimeout = true;
+		else if (type == CallMetadata.ONLY_TO_START_ITEM) {
+			this.onlyToStart = true;
 		}
 	}
 

@@ -229,9 +229,9 @@ public final class RouteMetadata {
 		THIS_REGION(new byte[0]),
 
 		/**
-		 * To a node of the caller's region, as a one-way call with the default timeout.
+		 * To a node of the caller's region, as a one-way call whose timeout limits only its start.
 		 */
-		THIS_REGION_DEFAULT_TIMEOUT(new byte[] { CallMetadata.DEFAULT_TIMEOUT_ITEM, 0 }),
+		THIS_REGION_ONLY_TO_START(new byte[] { CallMetadata.ONLY_TO_START_ITEM, 0 }),
 
 		/** To a director of another region. */
 		OTHER_REGION(new byte[] { CallMetadata.REGION_ITEM, 0 }),
@@ -240,8 +240,8 @@ public final class RouteMetadata {
 		OTHER_REGION_ONE_WAY(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0 }),
 
 		/** The same, for a call with the default timeout. */
-		OTHER_REGION_DEFAULT_TIMEOUT(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0,
-				CallMetadata.DEFAULT_TIMEOUT_ITEM, 0 });
+		OTHER_REGION_ONLY_TO_START(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0,
+				CallMetadata.ONLY_TO_START_ITEM, 0 });
 
 		private final byte[] items;
 

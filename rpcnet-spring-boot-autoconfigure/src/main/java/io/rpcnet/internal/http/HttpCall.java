@@ -18,7 +18,6 @@ import reactor.util.context.ContextView;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.contract.Interaction;
@@ -143,9 +142,8 @@ final class HttpCall {
 		return this.timeout != null || method.interaction() != Interaction.REQUEST_STREAM;
 	}
 
-	private boolean hasDefaultTimeout(OfferedMethod method) {
-		return method.interaction() == Interaction.FIRE_AND_FORGET && this.timeout == null
-				&& this.configuredTimeout.equals(CallSettings.DEFAULT_TIMEOUT);
+	private boolean limitsOnlyStart(OfferedMethod method) {
+		return method.interaction() == Interaction.FIRE_AND_FORGET && this.timeout == null;
 	}
 
 	private Mono<Request> readRequest(OfferedMethod method) {
@@ -195,7 +193,7 @@ final class HttpCall {
 			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
 					this.head.trace(), (options != null) ? options.tags() : Map.of(), entries,
 					(this.caller == null) ? this.token : null,
-					hasDefaultTimeout(method) ? Destination.THIS_REGION_DEFAULT_TIMEOUT : Destination.THIS_REGION);
+					limitsOnlyStart(method) ? Destination.THIS_REGION_ONLY_TO_START : Destination.THIS_REGION);
 		return new Request(method, OwnedPayload.of(data, metadata));
 	}
 

@@ -25,7 +25,6 @@ import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.observability.AuditTrail;
 import io.rpcnet.internal.security.review.SecurityRefresh;
@@ -179,18 +178,8 @@ public final class CallPolicies {
 		}
 		ClientSettings settings = this.clients.reader()
 			.apply(WrittenProperties.bind(ContractSettingsReader.CLIENT, RpcClientProperties.class, this.environment));
-		List<String> stopped = called()
-			.filter((method) -> finishesOneWay(client().current(), method) && !finishesOneWay(settings, method))
-			.map(ContractMethod::route)
-			.distinct()
-			.toList();
 		applyToServer();
 		client().replace(settings);
-		if (!stopped.isEmpty()) {
-			logger.warn(
-					"The one-way methods {} now have a timeout, which cancels their running handlers. The default timeout lets them finish",
-					stopped);
-		}
 	}
 
 	private void applyToServer() {
@@ -210,11 +199,6 @@ public final class CallPolicies {
 
 	private Stream<ContractMethod> called() {
 		return (this.clients != null) ? this.clients.called().get() : Stream.empty();
-	}
-
-	private static boolean finishesOneWay(ClientSettings settings, ContractMethod method) {
-		return method.interaction() == Interaction.FIRE_AND_FORGET
-				&& settings.contract(method.service()).of(method, Map.of()).hasDefaultTimeout();
 	}
 
 	private void report(String key, String before, String now) {

@@ -28,15 +28,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 class LongStreamTests {
 
-	private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration TIMEOUT = Duration.ofSeconds(8);
 
 	private static final Flux<Long> SLOW = Flux.range(0, 12)
 		.map(Integer::longValue)
-		.delayElements(DEFAULT_TIMEOUT.dividedBy(10));
+		.delayElements(TIMEOUT.dividedBy(10));
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("rpcnet.client.wait-for-worker=60s");
+		.properties("rpcnet.client.wait-for-worker=60s", "rpcnet.client.timeout=" + TIMEOUT);
 
 	private static ConfigurableApplicationContext node;
 
@@ -49,11 +49,11 @@ class LongStreamTests {
 	}
 
 	@Test
-	void onlyProgressAndTheDeclarationLiftTheDefaultTimeout() {
+	void onlyProgressAndTheDeclarationLiftTheGeneralTimeout() {
 		assertThat(streams.hasDeadline().block()).isFalse();
 		Flux<Mono<Long>> calls = Flux.just(streams.upload(SLOW), streams.quiet().next(),
 				streams.upload(SLOW.take(2).concatWith(Mono.never())), streams.limited(SLOW), streams.upload(SLOW)
-					.contextWrite(Context.of(RpcContext.class, RpcContext.ofDeadlineAfter(DEFAULT_TIMEOUT))));
+					.contextWrite(Context.of(RpcContext.class, RpcContext.ofDeadlineAfter(TIMEOUT))));
 		assertThat(calls
 			.flatMapSequential((call) -> call.map(String::valueOf)
 				.onErrorResume(RpcException.class, (ex) -> Mono.just(ex.status().name())))
@@ -66,7 +66,7 @@ class LongStreamTests {
 
 		Mono<Long> upload(Flux<Long> items);
 
-		@RpcMethod(timeout = "10s")
+		@RpcMethod(timeout = "8s")
 		Mono<Long> limited(Flux<Long> items);
 
 		@RpcMethod(timeout = "none")

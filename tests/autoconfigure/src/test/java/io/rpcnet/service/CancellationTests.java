@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /**
- * Tests for handlers whose call is cancelled, in an application with a database.
+ * Tests for handlers whose call is cancelled.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CancellationTests {
@@ -72,12 +72,6 @@ class CancellationTests {
 	void reset() {
 		usual.finishHandlers();
 		usual.gate().reset();
-	}
-
-	@Test
-	void choiceIsLoggedWithTheProperty(CapturedOutput output) {
-		assertThat(output).contains("Blocking handlers are not interrupted", "(bean 'database')",
-				"'rpcnet.server.handlers.interrupt-on-cancel'");
 	}
 
 	@Test
@@ -231,7 +225,7 @@ class CancellationTests {
 	@ParameterizedTest
 	@Tag("slow")
 	@ValueSource(strings = { "interrupt-on-cancel", "contracts.bankaccounts.interrupt-on-cancel" })
-	void propertyRestoresInterrupts(String property) {
+	void propertyEnablesInterrupts(String property) {
 		Setup setup = Setup.start(this.nodes, "--rpcnet.server.handlers.%s=true".formatted(property));
 		Disposable call = setup.accounts().report().subscribe();
 		setup.awaitHandler();

@@ -47,7 +47,6 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientFactory;
-import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.wire.WireErrors;
 import io.rpcnet.transport.RpcServer;
 
@@ -138,7 +137,7 @@ class CallIsolationTests {
 	void oneWayHandlerOutlastsTheDefaultTimeoutButNotOneThatWasSet(CapturedOutput output) {
 		Sinks.One<String> payment = service.nextPayment();
 		shop.payLater(null);
-		shop.payLater(RpcContext.ofDeadlineAfter(CallSettings.DEFAULT_TIMEOUT.plusSeconds(1)));
+		shop.payLater(RpcContext.ofDeadlineAfter(Duration.ofSeconds(11)));
 		Awaitility.await()
 			.atMost(SOON)
 			.until(() -> output.getOut().contains("Interrupted the handler of a one-way call"));

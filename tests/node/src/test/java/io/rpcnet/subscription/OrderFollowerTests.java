@@ -27,10 +27,13 @@ import reactor.test.StepVerifier;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.Relay;
+import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -106,8 +109,26 @@ class OrderFollowerTests {
 		}
 	}
 
+	@Test
+	@Tag("slow")
+	void callerFollowsThroughARollingUpdateBehindAServiceThatPassesTheStreamOn() {
+		ConfigurableApplicationContext middle = this.nodes.start(Middle.class);
+		this.seed = NodesExtension.seed(middle);
+		ConfigurableApplicationContext first = this.nodes.start(Worker.class, this.seed, "--label=first");
+		follow(middle.getBean(RpcClientFactory.class).create(Feed.class)::after);
+		awaitItemsOf("first");
+		this.nodes.start(Worker.class, this.seed, "--label=second");
+		first.close();
+		awaitItemsOf("second");
+		assertNothingIsLostOrRepeated();
+	}
+
 	private void follow(ConfigurableApplicationContext caller) {
-		this.subscription = new OrderFollower(caller.getBean(OrderEvents.class)).follow(0)
+		follow(caller.getBean(OrderEvents.class));
+	}
+
+	private void follow(OrderEvents events) {
+		this.subscription = new OrderFollower(events).follow(0)
 			.doOnNext(this.received::add)
 			.then()
 			.toFuture();
@@ -170,6 +191,29 @@ class OrderFollowerTests {
 				.delayElements(Duration.ofMillis(2))
 				.map((step) -> new OrderEvent(position + step, this.label));
 		}
+
+	}
+
+	@RpcContract(name = "shop.Feed")
+	interface Feed {
+
+		@RpcMethod(idempotent = true, timeout = "none")
+		Flux<OrderEvent> after(long position);
+
+	}
+
+	@RpcService
+	record FeedService(OrderEvents events) implements Feed {
+
+		@Override
+		public Flux<OrderEvent> after(long position) {
+			return this.events.after(position);
+		}
+
+	}
+
+	@Import(FeedService.class)
+	static class Middle extends Caller {
 
 	}
 

@@ -10,15 +10,13 @@ import io.rpcnet.internal.contract.ContractMethod;
  *
  * @param timeout the time limit of a call
  * @param timeoutKey the property or annotation that the time limit comes from
- * @param wholeStream whether the limit covers a whole stream, and not just its first item
+ * @param ofMethod whether the limit is set for the method itself. Only then does it cover
+ * a whole stream or upload, and the handler of a one-way call
  * @param tags the tags that the node must have
  * @param retry when its calls are retried
  */
-public record CallSettings(Duration timeout, String timeoutKey, boolean wholeStream, Map<String, String> tags,
+public record CallSettings(Duration timeout, String timeoutKey, boolean ofMethod, Map<String, String> tags,
 		RetryPolicy retry) {
-
-	/** The default of {@code rpcnet.client.timeout}. */
-	public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
 
 	/** The property of the timeout that applies last. */
 	static final String CLIENT_TIMEOUT = ContractSettingsReader.CLIENT + ".timeout";
@@ -35,13 +33,8 @@ public record CallSettings(Duration timeout, String timeoutKey, boolean wholeStr
 		return (time.compareTo(LONGEST) > 0) ? LONGEST : time;
 	}
 
-	/** Return whether neither a property nor an annotation has changed the timeout. */
-	public boolean hasDefaultTimeout() {
-		return this.timeoutKey.equals(CLIENT_TIMEOUT) && this.timeout.equals(DEFAULT_TIMEOUT);
-	}
-
 	public CallSettings withTags(Map<String, String> tags) {
-		return new CallSettings(this.timeout, this.timeoutKey, this.wholeStream, tags, this.retry);
+		return new CallSettings(this.timeout, this.timeoutKey, this.ofMethod, tags, this.retry);
 	}
 
 }

@@ -6,14 +6,10 @@ import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
-import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.settings.ConfigurableNames;
 
 /**
@@ -66,18 +62,6 @@ public record ContractSettings(Duration clientTimeout, @Nullable Duration timeou
 		Duration annotated = method.timeout();
 		return (annotated != null) ? new CallSettings(annotated, "@RpcMethod(timeout)", true, used, policy)
 				: new CallSettings(this.clientTimeout, CallSettings.CLIENT_TIMEOUT, false, used, policy);
-	}
-
-	/** Warn if a timeout that was not set for the method limits its whole upload. */
-	public void checkUpload(ContractMethod method) {
-		CallSettings call = of(method, Map.of());
-		if (method.interaction() == Interaction.REQUEST_CHANNEL && !method.result().many() && !call.wholeStream()
-				&& !call.hasDefaultTimeout()) {
-			StartupWarning.UPLOAD_TIMEOUT.reportFor(method.service(), LoggerFactory.getLogger(ContractSettings.class),
-					"'{}' limits the whole upload of '{}' to {}, because only the default timeout restarts with each item. "
-							+ "Set '{}.timeout' to the time that an upload may take",
-					call.timeoutKey(), method.route(), Deadlines.text(call.timeout()), methodKey(method));
-		}
 	}
 
 	/**

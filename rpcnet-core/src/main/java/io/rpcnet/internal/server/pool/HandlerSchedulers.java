@@ -39,7 +39,7 @@ public final class HandlerSchedulers {
 	}
 
 	/** Return whether a scheduler is RpcNet's own for virtual threads. */
-	public static boolean isVirtual(Scheduler scheduler) {
+	private static boolean isVirtual(Scheduler scheduler) {
 		return scheduler instanceof VirtualHandlers;
 	}
 

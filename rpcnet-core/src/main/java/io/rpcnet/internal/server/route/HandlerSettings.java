@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 import io.rpcnet.internal.contract.Contract;
+import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.settings.ConfigurableNames;
 import io.rpcnet.internal.settings.PropertyChecks;
 import io.rpcnet.internal.settings.RelaxedName;
@@ -80,6 +81,16 @@ public record HandlerSettings(Map<String, HandlerProperties.Contract> contracts)
 		if (value != null) {
 			PropertyChecks.positive(value, key);
 		}
+	}
+
+	/**
+	 * Return whether the handler of a method is interrupted when its call is cancelled.
+	 * @param otherwise applies if neither the method nor its contract sets it
+	 */
+	boolean interrupts(ContractMethod method, boolean otherwise) {
+		Boolean own = method(method.service(), method.name()).interruptOnCancel();
+		return (own != null) ? own
+				: Objects.requireNonNullElse(contract(method.service()).interruptOnCancel(), otherwise);
 	}
 
 	HandlerProperties.Contract contract(String name) {

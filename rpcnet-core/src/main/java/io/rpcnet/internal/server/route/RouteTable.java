@@ -37,6 +37,7 @@ import io.rpcnet.internal.server.limit.HiddenQueues;
 import io.rpcnet.internal.server.pool.HandlerSchedulers;
 import io.rpcnet.internal.settings.RelaxedName;
 import io.rpcnet.internal.wire.RouteNames;
+import io.rpcnet.service.HandlerProperties;
 
 /**
  * The routes that this node serves, fixed at startup.
@@ -232,8 +233,10 @@ public final class RouteTable {
 	 * Choose which blocking handlers are interrupted when their call is cancelled, how
 	 * many calls each method handles at once, and whether slow queues reject calls.
 	 */
-	public void apply(InterruptPolicy policy, HandlerSettings settings, boolean earlyRejection) {
-		methods().forEach((method) -> method.configure(policy.interrupts(method.contractMethod()), earlyRejection));
+	public void apply(HandlerProperties properties, HandlerSettings settings) {
+		methods().forEach((method) -> method.configure(
+				settings.interrupts(method.contractMethod(), properties.interruptOnCancel()),
+				properties.earlyRejection()));
 		limit(settings);
 	}
 
