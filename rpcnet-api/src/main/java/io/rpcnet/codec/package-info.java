@@ -134,17 +134,17 @@
  * The codecs create unpooled heap buffers. They may be released, but nothing leaks if
  * they are not.
  * <p>
- * A client method that returns a future encodes its arguments before it returns, unless
- * they are a raw payload, or contain files and the caller is an event loop. A
- * {@code Mono} or {@code Flux} encodes them for each attempt, so do not change them until
- * the call has ended.
+ * The arguments of a call are fixed when its method returns, or when its publisher is
+ * subscribed to, unless they contain files and the caller is an event loop. The fallback
+ * of such a call gets copies that are decoded from the request, or the caller's objects
+ * if their types cannot be decoded. An item of a stream is fixed when it is emitted.
  * <p>
  * A raw payload is a single {@code byte[]}, {@code ByteBuffer} or {@code ByteBuf}. It is
  * copied only where that cannot be avoided:
  * <ul>
- * <li>A {@code byte[]} or {@code ByteBuffer} is sent without a copy. Do not change its
- * content until the call has ended. The position of a {@code ByteBuffer} does not
- * move.</li>
+ * <li>A {@code byte[]} or {@code ByteBuffer} is sent without a copy as the single result
+ * of a handler, and as the argument of a call that waits for its response. The position
+ * of a {@code ByteBuffer} does not move.</li>
  * <li>A {@code ByteBuf} argument belongs to the caller. Release it when the call has
  * ended, not before: each attempt to send it retains its own reference.</li>
  * <li>A {@code ByteBuf} that is returned as a result or a stream item is owned by the

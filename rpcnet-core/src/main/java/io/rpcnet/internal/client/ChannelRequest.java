@@ -1,5 +1,7 @@
 package io.rpcnet.internal.client;
 
+import java.util.function.UnaryOperator;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
@@ -50,10 +52,11 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 	}
 
 	/** Return the items of a stream argument, which all attempts share. */
-	static SentStream stream(Publisher<Object> items, ValueCodec codec) {
-		return new SentStream(FatalErrors.signalling(MethodCodec.readsFiles(codec) ? Flux.from(items)
-			.publishOn(RpcScheduler.PAYLOADS.get(), 1)
-			.<Object>map((item) -> new EncodedItem(codec.encode(item))) : items));
+	static SentStream stream(Publisher<Object> items, MethodCodec codec) {
+		UnaryOperator<Object> encode = (item) -> (item instanceof ByteBuf || item instanceof EncodedItem) ? item
+				: new EncodedItem(codec.encodeItemToKeep(item));
+		return new SentStream(FatalErrors.signalling(MethodCodec.readsFiles(codec.item())
+				? Flux.from(items).publishOn(RpcScheduler.PAYLOADS.get(), 1).map(encode) : items), encode);
 	}
 
 	private Payload payload(ByteBuf item) {
@@ -68,7 +71,7 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 	protected ByteBuf item(Object item) {
 		this.call.deadline().recordProgress();
 		return this.call.recordRequest(
-				(item instanceof EncodedItem file) ? file.data().retainedDuplicate() : this.codec.encode(item));
+				(item instanceof EncodedItem early) ? early.data().retainedDuplicate() : this.codec.encode(item));
 	}
 
 	@Override
@@ -78,7 +81,7 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 		return new ApplicationErrorException("The caller's stream failed");
 	}
 
-	/** An item with files, encoded early for the reasons at {@link EncodedArguments}. */
+	/** The first item, or one with files, encoded early for the reasons at {@link EncodedArguments}. */
 	private record EncodedItem(ByteBuf data) {
 	}
 

@@ -313,7 +313,7 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 				"The method has no stream parameter");
 		Object argument = this.arguments[parameter.position()];
 		Publisher<Object> items = (argument != null) ? Publishers.of(parameter.adapter(), argument) : Flux.empty();
-		SentStream created = ChannelRequest.stream(items, clientMethod().codec().item());
+		SentStream created = ChannelRequest.stream(items, clientMethod().codec());
 		this.stream = created;
 		if (argument == null) {
 			IllegalArgumentException missing = new IllegalArgumentException(

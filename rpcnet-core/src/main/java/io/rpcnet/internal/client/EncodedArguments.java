@@ -2,17 +2,17 @@ package io.rpcnet.internal.client;
 
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.codec.ArgumentsCodec;
 import io.rpcnet.internal.codec.jackson.FileTypes;
-import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.thread.RpcScheduler;
-import io.rpcnet.internal.wire.ArgumentForm;
 
 /**
  * Arguments that are encoded once for all attempts of a call. Thread-safe.
@@ -20,28 +20,37 @@ import io.rpcnet.internal.wire.ArgumentForm;
  * <li>Arguments with <b>files</b> are encoded before the first attempt. An attempt may
  * start on an event loop, a stream can be read only once, and a web server deletes an
  * upload when its request ends.</li>
- * <li>The arguments of a <b>future</b> are encoded before its method returns, because the
- * caller may change them afterwards. Raw bytes are not copied.</li>
+ * <li>The arguments of a <b>future</b> or a <b>publisher</b> are encoded before its
+ * subscription returns, because the caller may change them afterwards.</li>
  * </ul>
  */
 final class EncodedArguments {
 
-	private final Supplier<ByteBuf> encoding;
+	private static final AtomicReferenceFieldUpdater<EncodedArguments, @Nullable Object> RESULT = AtomicReferenceFieldUpdater
+		.newUpdater(EncodedArguments.class, Object.class, "result");
+
+	private final ArgumentsCodec codec;
+
+	private final @Nullable Object[] arguments;
 
 	/** Null if there are no files. */
 	private final @Nullable Mono<Void> reading;
 
-	/** If two threads encode arguments without files, the first result counts. */
-	private final AtomicReference<@Nullable Supplier<ByteBuf>> result = new AtomicReference<>();
+	/**
+	 * The payload, or the failure to encode it. If two threads encode arguments without
+	 * files, the first result counts.
+	 */
+	private volatile @Nullable Object result;
 
 	private volatile boolean needsSnapshot;
 
-	private EncodedArguments(Supplier<ByteBuf> encoding, boolean files, boolean future) {
-		this.encoding = encoding;
-		this.needsSnapshot = future;
-		this.reading = files ? Mono
-			.defer(() -> Mono.<Void>fromRunnable(this::encode).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
-			.cache() : null;
+	private EncodedArguments(ClientMethod method, @Nullable Object[] arguments, @Nullable AtomicInteger consumed) {
+		this.codec = method.codec().arguments();
+		this.arguments = arguments;
+		this.needsSnapshot = returnsEarly(method);
+		this.reading = method.codec().hasFileArguments() ? readFiles(
+				(consumed != null) ? new FallbackCopies(method.contractMethod().javaMethod(), arguments, consumed) : null)
+				: null;
 	}
 
 	/**
@@ -51,21 +60,20 @@ final class EncodedArguments {
 	 */
 	static @Nullable EncodedArguments of(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable AtomicInteger consumed) {
-		boolean files = method.codec().hasFileArguments();
-		boolean future = method.contractMethod().result().style() == ResultStyle.FUTURE;
-		if (!files && !(future && isSerialized(method.codec().arguments().form()))) {
-			return null;
-		}
-		Supplier<ByteBuf> encoding = () -> method.codec().arguments().encodeToKeep(arguments);
-		if (files && consumed != null) {
-			FallbackCopies copies = new FallbackCopies(method.contractMethod().javaMethod(), arguments, consumed);
-			return new EncodedArguments(() -> FileTypes.observe(encoding, copies), true, future);
-		}
-		return new EncodedArguments(encoding, files, future);
+		boolean once = method.codec().hasFileArguments()
+				|| (returnsEarly(method) && method.codec().arguments().mayChange());
+		return once ? new EncodedArguments(method, arguments, consumed) : null;
 	}
 
-	private static boolean isSerialized(ArgumentForm form) {
-		return form == ArgumentForm.VALUE || form == ArgumentForm.ARRAY;
+	private static boolean returnsEarly(ClientMethod method) {
+		return method.contractMethod().result().adapter() != null;
+	}
+
+	private Mono<Void> readFiles(@Nullable FallbackCopies copies) {
+		return Mono
+			.defer(() -> Mono.<Void>fromRunnable(() -> encode(copies))
+				.subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
+			.cache();
 	}
 
 	/**
@@ -76,15 +84,15 @@ final class EncodedArguments {
 	}
 
 	boolean hasUnreadFiles() {
-		return this.reading != null && this.result.get() == null;
+		return this.reading != null && this.result == null;
 	}
 
 	/**
-	 * Encode the arguments of a future now. An event loop must not read files, so it only
-	 * starts the reading.
+	 * Encode the arguments now, if the caller continues before the call has ended. An
+	 * event loop must not read files, so it only starts the reading.
 	 */
 	void takeSnapshot() {
-		if (!this.needsSnapshot || this.result.get() != null) {
+		if (!this.needsSnapshot || this.result != null) {
 			return;
 		}
 		if (this.reading != null) {
@@ -92,36 +100,58 @@ final class EncodedArguments {
 			this.reading.onErrorComplete().subscribe();
 		}
 		else {
-			encode();
+			encode(null);
 		}
 	}
 
-	/** Record that the call has ended, so that it needs no snapshot. */
+	/** Record that the call has succeeded, so that it needs no snapshot. */
 	void skipSnapshot() {
 		this.needsSnapshot = false;
 	}
 
 	/** Return the payload of one attempt. */
 	ByteBuf payload() {
-		encode();
-		return Objects.requireNonNull(this.result.get()).get();
+		Object encoded = encode(null);
+		if (encoded instanceof Throwable failure) {
+			ReflectionUtils.rethrowRuntimeException(failure);
+		}
+		return ((ByteBuf) encoded).retainedDuplicate();
 	}
 
-	private void encode() {
-		if (this.result.get() == null) {
-			this.result.compareAndSet(null, tryEncoding());
+	/**
+	 * Return the arguments for a fallback, which are decoded from the snapshot if the
+	 * caller may have changed its own objects.
+	 */
+	@Nullable Object[] asSent() {
+		if (!this.needsSnapshot || hasUnreadFiles()) {
+			return this.arguments;
+		}
+		try {
+			@Nullable Object[] copies = this.arguments.clone();
+			this.codec.decode(payload(), this.codec.form(), copies);
+			return copies;
+		}
+		catch (RpcException ex) {
+			// A caller's copy of a type need not be readable
+			return this.arguments;
 		}
 	}
 
-	private Supplier<ByteBuf> tryEncoding() {
+	private Object encode(@Nullable FallbackCopies copies) {
+		if (this.result == null) {
+			RESULT.compareAndSet(this, null, tryEncoding(copies));
+		}
+		return Objects.requireNonNull(this.result);
+	}
+
+	private Object tryEncoding(@Nullable FallbackCopies copies) {
 		try {
-			return this.encoding.get()::retainedDuplicate;
+			return (copies != null) ? FileTypes.observe(() -> this.codec.encodeToKeep(this.arguments), copies)
+					: this.codec.encodeToKeep(this.arguments);
 		}
 		catch (RuntimeException | Error ex) {
 			// The attempt reports it, like any other failure to encode
-			return () -> {
-				throw ex;
-			};
+			return ex;
 		}
 	}
 

@@ -48,12 +48,14 @@ final class FallbackCall {
 	/** Has the caller. Null until the call has resolved it. */
 	private volatile @Nullable CallerScope scope;
 
+	/** Null if the call has no snapshot of its arguments. */
+	private volatile @Nullable EncodedArguments encoded;
+
 	private FallbackCall(ClientFallback fallback, ClientMethod method, @Nullable Object[] arguments,
 			AtomicInteger consumed) {
 		this.fallback = fallback;
 		this.method = method;
 		this.arguments = arguments;
-
 		this.consumed = consumed;
 	}
 
@@ -112,6 +114,15 @@ final class FallbackCall {
 		return known;
 	}
 
+	void setEncoded(@Nullable EncodedArguments encoded) {
+		this.encoded = encoded;
+	}
+
+	private @Nullable Object[] arguments() {
+		EncodedArguments snapshot = this.encoded;
+		return (snapshot != null) ? snapshot.asSent() : this.arguments;
+	}
+
 	AtomicInteger consumed() {
 		return this.consumed;
 	}
@@ -133,7 +144,7 @@ final class FallbackCall {
 
 	private @Nullable Object invoke(Throwable failure) throws Throwable {
 		return AopUtils.invokeJoinpointUsingReflection(this.fallback.create(this.method, failure),
-				this.method.contractMethod().javaMethod(), this.arguments);
+				this.method.contractMethod().javaMethod(), arguments());
 	}
 
 	private Flux<Object> results(Throwable failure) {
@@ -142,7 +153,7 @@ final class FallbackCall {
 		try {
 			Mono<Object> returned = (called.result().style() == ResultStyle.SUSPENDING)
 					? Coroutines.call(SpreadHandles.of(called.javaMethod(), this.fallback.create(this.method, failure)),
-							this.arguments.clone())
+							arguments().clone())
 					: Mono.justOrEmpty(invoke(failure));
 			return (adapter != null) ? returned.flatMapMany((value) -> Publishers.of(adapter, value)) : returned.flux();
 		}

@@ -61,7 +61,7 @@ final class InterceptedCall {
 		EncodedArguments arguments = this.call.encodedArguments();
 		if (arguments != null) {
 			// An interceptor may respond itself, for example from a cache
-			result = result.doOnTerminate(arguments::skipSnapshot);
+			result = result.doOnSuccess((value) -> arguments.skipSnapshot());
 		}
 		return new InterceptedFlux(this.call, limited(result.flux()));
 	}

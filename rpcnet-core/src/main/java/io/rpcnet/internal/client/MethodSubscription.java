@@ -50,6 +50,9 @@ final class MethodSubscription {
 			CallerScope scope = (fallback != null) ? fallback.scope(caller, reactor)
 					: (method.sendsCaller() && !method.interceptors().isEmpty()) ? method.scope(caller, reactor) : null;
 			call = ClientCall.of(method, arguments, caller, reactor, (fallback != null) ? fallback.consumed() : null);
+			if (fallback != null) {
+				fallback.setEncoded(call.encodedArguments());
+			}
 			publisher = results.apply(call, scope);
 		}
 		catch (Throwable ex) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.client;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.atomic.AtomicLongFieldUpdater;
+import java.util.function.UnaryOperator;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.util.ReferenceCountUtil;
@@ -40,6 +41,8 @@ final class SentStream implements CoreSubscriber<Object> {
 
 	private final Publisher<?> source;
 
+	private final UnaryOperator<Object> snapshot;
+
 	/** Keeps requests until the source has sent its subscription. */
 	private final Operators.DeferredSubscription upstream = new Operators.DeferredSubscription();
 
@@ -69,7 +72,12 @@ final class SentStream implements CoreSubscriber<Object> {
 
 	private volatile @Nullable Throwable failure;
 
-	SentStream(Publisher<?> source) {
+	/**
+	 * Create the stream.
+	 * @param snapshot returns what is kept of the first item, which its source may change
+	 */
+	SentStream(Publisher<?> source, UnaryOperator<Object> snapshot) {
+		this.snapshot = snapshot;
 		this.source = source;
 	}
 
@@ -170,8 +178,7 @@ final class SentStream implements CoreSubscriber<Object> {
 	public void onNext(Object item) {
 		if (!this.opened) {
 			this.opened = true;
-			this.first = item;
-			proceed();
+			keep(item);
 			return;
 		}
 		if (!this.settled) {
@@ -185,6 +192,16 @@ final class SentStream implements CoreSubscriber<Object> {
 		else {
 			ReferenceCountUtil.release(item);
 		}
+	}
+
+	private void keep(Object item) {
+		try {
+			this.first = this.snapshot.apply(item);
+		}
+		catch (Throwable ex) {
+			fail(ex);
+		}
+		proceed();
 	}
 
 	@Override

@@ -23,6 +23,7 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.cbor.Defaults;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.ContractMethod.Parameter;
+import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.KotlinDefaults;
 import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.wire.ArgumentForm;
@@ -71,6 +72,11 @@ public final class ArgumentsCodec {
 
 	private final boolean firstIsRaw;
 
+	/** Whether the method returns before its request has been written. */
+	private final boolean copiesRaw;
+
+	private final boolean mayChange;
+
 	ArgumentsCodec(ContractMethod method, PayloadCodec format) {
 		List<Type> types = method.values().stream().map(Parameter::type).toList();
 		Class<?> first = types.isEmpty() ? void.class : raw(types.get(0));
@@ -78,6 +84,8 @@ public final class ArgumentsCodec {
 		this.route = method.route();
 		this.values = method.values();
 		this.firstIsRaw = PayloadCodecs.isRaw(first);
+		this.copiesRaw = method.result().adapter() != null || method.interaction() == Interaction.FIRE_AND_FORGET;
+		this.mayChange = !types.isEmpty() && (array || !ByteBuf.class.isAssignableFrom(first));
 		this.form = array ? ArgumentForm.ARRAY : ArgumentForm.of(types.size(), this.firstIsRaw);
 		this.declared = types.isEmpty() ? null : codec(types, array, format);
 		this.other = new Lazy<>(() -> optionalCodec(types, !array, format));
@@ -112,12 +120,12 @@ public final class ArgumentsCodec {
 		return (raw instanceof Class<?> known) ? known : Object[].class;
 	}
 
-	private static ValueCodec codec(List<Type> types, boolean array, PayloadCodec format) {
-		ValueCodec raw = RawCodec.ofArgument(types.get(0));
+	private ValueCodec codec(List<Type> types, boolean array, PayloadCodec format) {
+		ValueCodec raw = RawCodec.ofArgument(types.get(0), this.copiesRaw);
 		return array ? format.array(types) : (raw != null) ? raw : format.value(types.get(0));
 	}
 
-	private static Optional<ValueCodec> optionalCodec(List<Type> types, boolean array, PayloadCodec format) {
+	private Optional<ValueCodec> optionalCodec(List<Type> types, boolean array, PayloadCodec format) {
 		try {
 			return Optional.of(codec(types, array, format));
 		}
@@ -130,6 +138,14 @@ public final class ArgumentsCodec {
 	/** Return how {@link #encode} carries the arguments. */
 	public ArgumentForm form() {
 		return this.form;
+	}
+
+	/**
+	 * Return whether the caller may change the values once it has passed them. It must
+	 * leave a raw {@code ByteBuf} alone until the call has ended.
+	 */
+	public boolean mayChange() {
+		return this.mayChange;
 	}
 
 	/** Return the codec of the method's own form, or null if it has no values. */
@@ -155,13 +171,7 @@ public final class ArgumentsCodec {
 
 	/** Like {@link #encode}, but the payload need not be released. */
 	public ByteBuf encodeToKeep(@Nullable Object[] arguments) {
-		ByteBuf encoded = encode(arguments);
-		try {
-			return RawCodec.keep(encoded);
-		}
-		finally {
-			encoded.release();
-		}
+		return RawCodec.unpooled(encode(arguments));
 	}
 
 	private @Nullable Object[] pick(@Nullable Object[] arguments) {

@@ -3,6 +3,7 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.Type;
 import java.util.List;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,9 +42,9 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 		ArgumentsCodec arguments = new ArgumentsCodec(method,
 				named(codec, new PayloadNames(method, method.values(), false, views)));
 		ValueCodec item = (method.stream() != null)
-				? value(method.stream().type(), named(codec, new PayloadNames(method, List.of(), false, views))) : null;
+				? value(method.stream().type(), true, named(codec, new PayloadNames(method, List.of(), false, views))) : null;
 		ValueCodec result = (method.resultType() != null)
-				? value(method.resultType(), named(codec, new PayloadNames(method, List.of(), true, views))) : null;
+				? value(method.resultType(), method.result().many(), named(codec, new PayloadNames(method, List.of(), true, views))) : null;
 		return new MethodCodec(codec.mimeType(), arguments, item, result, errors);
 	}
 
@@ -51,8 +52,8 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 		return (codec instanceof DefaultFormat format) ? format.with(names) : codec;
 	}
 
-	private static ValueCodec value(Type type, PayloadCodec codec) {
-		ValueCodec raw = RawCodec.of(type);
+	private static ValueCodec value(Type type, boolean item, PayloadCodec codec) {
+		ValueCodec raw = RawCodec.of(type, item);
 		return (raw != null) ? raw : codec.value(type);
 	}
 
@@ -110,6 +111,11 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 	public ValueCodec item() {
 		Assert.state(this.streamItem != null, "The method has no stream parameter");
 		return this.streamItem;
+	}
+
+	/** Encode an item of the caller's stream to a buffer that need not be released. */
+	public ByteBuf encodeItemToKeep(Object item) {
+		return RawCodec.unpooled(item().encode(item));
 	}
 
 }

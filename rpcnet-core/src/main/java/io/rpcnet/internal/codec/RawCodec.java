@@ -21,8 +21,10 @@ import io.rpcnet.internal.wire.ReceivedBytes;
  *
  * @param type the type of the bytes
  * @param handedOver whether encoding a {@code ByteBuf} takes over its reference
+ * @param copies whether encoding copies an array or a {@code ByteBuffer}, because its
+ * owner may fill it again before it is sent
  */
-record RawCodec(Class<?> type, boolean handedOver) implements ValueCodec {
+record RawCodec(Class<?> type, boolean handedOver, boolean copies) implements ValueCodec {
 
 	private static final int COPIED_AT_ONCE = 128 * 1024;
 
@@ -30,16 +32,16 @@ record RawCodec(Class<?> type, boolean handedOver) implements ValueCodec {
 	 * Return the codec of an argument, which still belongs to the caller; null if the
 	 * type is not raw.
 	 */
-	static @Nullable ValueCodec ofArgument(Type type) {
-		return PayloadCodecs.isRaw(type) ? new RawCodec((Class<?>) type, false) : null;
+	static @Nullable ValueCodec ofArgument(Type type, boolean copies) {
+		return PayloadCodecs.isRaw(type) ? new RawCodec((Class<?>) type, false, copies) : null;
 	}
 
 	/**
 	 * Return the codec of a result or of an item of a stream, which passes to the
 	 * runtime; null if the type is not raw.
 	 */
-	static @Nullable ValueCodec of(Type type) {
-		return PayloadCodecs.isRaw(type) ? new RawCodec((Class<?>) type, true) : null;
+	static @Nullable ValueCodec of(Type type, boolean item) {
+		return PayloadCodecs.isRaw(type) ? new RawCodec((Class<?>) type, true, item) : null;
 	}
 
 	private static byte[] copy(ByteBuf data) {
@@ -64,8 +66,21 @@ record RawCodec(Class<?> type, boolean handedOver) implements ValueCodec {
 	}
 
 	/** Return the bytes in a buffer that does not leak if it is never released. */
-	static ByteBuf keep(ByteBuf data) {
+	private static ByteBuf keep(ByteBuf data) {
 		return outlivesRelease(data) ? data.retainedSlice() : Unpooled.copiedBuffer(data);
+	}
+
+	/** Return the bytes of an encoded value in a buffer that need not be released. */
+	static ByteBuf unpooled(ByteBuf encoded) {
+		if (outlivesRelease(encoded)) {
+			return encoded;
+		}
+		try {
+			return Unpooled.copiedBuffer(encoded);
+		}
+		finally {
+			encoded.release();
+		}
 	}
 
 	private static boolean outlivesRelease(ByteBuf data) {
@@ -87,8 +102,10 @@ record RawCodec(Class<?> type, boolean handedOver) implements ValueCodec {
 			return this.handedOver ? buffer : buffer.retainedDuplicate();
 		}
 		// A duplicate is always big-endian and has a separate position
-		return (value instanceof ByteBuffer bytes) ? Unpooled.wrappedBuffer(bytes.duplicate())
-				: Unpooled.wrappedBuffer((byte[]) value);
+		if (value instanceof ByteBuffer bytes) {
+			return this.copies ? Unpooled.copiedBuffer(bytes) : Unpooled.wrappedBuffer(bytes.duplicate());
+		}
+		return this.copies ? Unpooled.copiedBuffer((byte[]) value) : Unpooled.wrappedBuffer((byte[]) value);
 	}
 
 	@Override

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Test;
+import org.reactivestreams.Publisher;
 import org.reactivestreams.Subscription;
 import reactor.core.publisher.BaseSubscriber;
 import reactor.core.publisher.Flux;
@@ -24,7 +26,7 @@ class SentStreamTests {
 
 	@Test
 	void whenNodeAsksForAllBeforeItHasSubscribedThenItIsToldOfTheEnd() {
-		SentStream stream = new SentStream(Flux.just("a", "b", "c"));
+		SentStream stream = stream(Flux.just("a", "b", "c"));
 		refuseFirstItemOf(stream);
 		Node node = new Node((subscription) -> {
 			subscription.request(1);
@@ -36,7 +38,7 @@ class SentStreamTests {
 
 	@Test
 	void whenRejectedAttemptSubscribesLateThenTheNextOneKeepsTheStream() {
-		SentStream stream = new SentStream(Flux.just("a", "b"));
+		SentStream stream = stream(Flux.just("a", "b"));
 		Flux<Object> refused = stream.attempt();
 		Node node = new Node((subscription) -> {
 		});
@@ -48,7 +50,7 @@ class SentStreamTests {
 
 	@Test
 	void whenNodeRespondsBeforeItAsksThenItGetsTheFirstItemToo() {
-		SentStream stream = new SentStream(Flux.just("a", "b"));
+		SentStream stream = stream(Flux.just("a", "b"));
 		refuseFirstItemOf(stream);
 		Node node = new Node((subscription) -> {
 		});
@@ -63,7 +65,7 @@ class SentStreamTests {
 	void whenSourceBlocksAfterItsFirstItemThenThatOneIsSentAlready() {
 		List<Object> sent = new ArrayList<>();
 		List<Object> whileItBlocks = new ArrayList<>();
-		SentStream stream = new SentStream(Flux.from((subscriber) -> subscriber.onSubscribe(source((n) -> {
+		SentStream stream = stream(Flux.from((subscriber) -> subscriber.onSubscribe(source((n) -> {
 			subscriber.onNext("a");
 			whileItBlocks.addAll(sent);
 		}))));
@@ -73,10 +75,10 @@ class SentStreamTests {
 
 	@Test
 	void whenSourceThrowsThenItsCallAloneFails() {
-		SentStream stream = new SentStream(
+		SentStream stream = stream(
 				Flux.from((subscriber) -> subscriber.onSubscribe(source((n) -> throwError()))));
 		StepVerifier.create(stream.attempt()).expectErrorMessage("of the caller").verify();
-		SentStream refused = new SentStream((subscriber) -> throwError());
+		SentStream refused = stream((subscriber) -> throwError());
 		StepVerifier.create(refused.attempt()).expectErrorMessage("of the caller").verify();
 	}
 
@@ -84,7 +86,7 @@ class SentStreamTests {
 	void whenCallIsOverThenSourceIsCancelledOnce() {
 		TestPublisher<Object> source = TestPublisher.create();
 		AtomicInteger cancelled = new AtomicInteger();
-		SentStream stream = new SentStream(source.flux().doOnCancel(cancelled::incrementAndGet));
+		SentStream stream = stream(source.flux().doOnCancel(cancelled::incrementAndGet));
 		Node node = new Node((subscription) -> subscription.request(1));
 		stream.attempt().subscribe(node);
 		node.cancel();
@@ -97,7 +99,7 @@ class SentStreamTests {
 	@Test
 	void whenAttemptsGetTheSameBufferThenEachHasItsOwn() {
 		ByteBuf item = Unpooled.copyInt(7);
-		SentStream stream = new SentStream(Flux.just(item));
+		SentStream stream = stream(Flux.just(item));
 		for (int i = 0; i < 3; i++) {
 			StepVerifier.create(stream.attempt().cast(ByteBuf.class), 1).assertNext((bytes) -> {
 				assertThat(bytes.readInt()).isEqualTo(7);
@@ -107,6 +109,10 @@ class SentStreamTests {
 		assertThat(item.refCnt()).isPositive();
 		stream.settle();
 		assertThat(item.refCnt()).isZero();
+	}
+
+	private static SentStream stream(Publisher<?> source) {
+		return new SentStream(source, UnaryOperator.identity());
 	}
 
 	private static void refuseFirstItemOf(SentStream stream) {

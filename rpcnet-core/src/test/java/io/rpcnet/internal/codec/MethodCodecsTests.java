@@ -227,12 +227,12 @@ class MethodCodecsTests {
 
 		@Override
 		public ValueCodec value(Type type) {
-			return RawCodec.of(byte[].class);
+			return RawCodec.of(byte[].class, false);
 		}
 
 		@Override
 		public ValueCodec array(List<Type> types) {
-			return RawCodec.of(byte[].class);
+			return RawCodec.of(byte[].class, false);
 		}
 
 	}

@@ -127,16 +127,16 @@ class RawCodecTests {
 
 	@Test
 	void otherTypesAreNotRaw() {
-		assertThat(RawCodec.of(String.class)).isNull();
-		assertThat(RawCodec.of(Byte[].class)).isNull();
+		assertThat(RawCodec.of(String.class, false)).isNull();
+		assertThat(RawCodec.of(Byte[].class, false)).isNull();
 	}
 
 	private static ValueCodec argument(Type type) {
-		return RawCodec.ofArgument(type);
+		return RawCodec.ofArgument(type, false);
 	}
 
 	private static ValueCodec result(Type type) {
-		return RawCodec.of(type);
+		return RawCodec.of(type, false);
 	}
 
 }

@@ -122,8 +122,9 @@ class FileFallbackTests {
 	}
 
 	@Test
-	void nestedArgumentThatCanBeReadOnlyOnceCausesNoFallback() {
-		assertThat(albums.cover(new Album(List.of(SMALL))).block()).isSameAs(SMALL);
+	void nestedArgumentThatCanBeReadOnlyOnceCausesNoFallback() throws IOException {
+		assertThat(albums.cover(new Album(List.of(SMALL))).block().getContentAsByteArray())
+			.isEqualTo(SMALL.getContentAsByteArray());
 		assertThatExceptionOfType(RpcException.class)
 			.isThrownBy(albums.cover(new Album(List.of(upload("tea.png"))))::block)
 			.returns(RpcStatus.RESOURCE_EXHAUSTED, RpcException::status);
