@@ -10,7 +10,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * rpcnet.lifecycle}.
  *
  * @param drainTimeout Time after which in-flight requests are terminated when the node
- * drains or shuts down gracefully.
+ * drains or shuts down gracefully. A shutdown waits for outgoing calls within the same
+ * time.
  * @param streamDrainTimeout Time after which streams and channels are terminated when the
  * node drains or shuts down gracefully.
  * @param readinessMode Which calls the node gets while Spring Boot reports it as not

@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.ssl.PropertiesSslBundle;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.autoconfigure.ssl.SslProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.io.ApplicationResourceLoader;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
@@ -58,6 +59,7 @@ import io.rpcnet.internal.tls.RejectedPeerListener;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wiring.CreatedBeans;
 import io.rpcnet.internal.wiring.ServerNotices;
+import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.tls.CertificateProperties;
 import io.rpcnet.tls.RpcCertificates;
 
@@ -161,7 +163,9 @@ public final class TransportAutoConfiguration {
 
 	@Bean
 	static SuspendingLifecycle rpcSuspendingLifecycle(ConfigurableApplicationContext context) {
-		return new SuspendingLifecycle(context);
+		return new SuspendingLifecycle(context, () -> Binder.get(context.getEnvironment())
+			.bindOrCreate("rpcnet.lifecycle", LifecycleProperties.class)
+			.drainTimeout());
 	}
 
 	@Configuration(proxyBeanMethods = false)

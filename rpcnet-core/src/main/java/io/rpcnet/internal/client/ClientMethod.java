@@ -17,6 +17,7 @@ import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.client.result.PendingCalls;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.context.CallerLookup;
@@ -51,12 +52,13 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param budget limits the retries of the contract
  * @param latency the mean latency of its calls, which all copies share
  * @param warnings warns of calls that get the wrong context
+ * @param pending counts the calls that a shutdown waits for
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, NodeSelector selector,
 		Supplier<Policy> policy, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerResolver callers,
 		@Nullable CachedToken ownToken, @Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency,
-		CallerWarnings warnings) {
+		CallerWarnings warnings, PendingCalls.Counter pending) {
 
 	/**
 	 * Create the method of a director, which has neither interceptors nor its own tokens.
@@ -66,7 +68,8 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 			@Nullable VoucherSource vouchers, RetryBudget budget) {
 		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
 				CallerResolver.NONE, null, vouchers, budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings());
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings(),
+ new PendingCalls().of(method.route()));
 	}
 
 	/**
@@ -127,13 +130,13 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	public ClientMethod with(Supplier<Policy> policy) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.selector, policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.warnings);
+				this.latency, this.warnings, this.pending);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, selector, this.policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.warnings);
+				this.latency, this.warnings, this.pending);
 	}
 
 	/**

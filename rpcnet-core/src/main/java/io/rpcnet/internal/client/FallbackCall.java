@@ -19,6 +19,7 @@ import io.rpcnet.internal.call.Coroutines;
 import io.rpcnet.internal.call.Publishers;
 import io.rpcnet.internal.call.SpreadHandles;
 import io.rpcnet.internal.client.result.FutureThreads;
+import io.rpcnet.internal.client.result.PendingSubscriber;
 import io.rpcnet.internal.client.result.ScopedPublishers;
 import io.rpcnet.internal.context.CallerLookup;
 import io.rpcnet.internal.context.CallerScope;
@@ -139,7 +140,10 @@ final class FallbackCall {
 	private Flux<Object> respond(Throwable failure) {
 		Scheduler delivery = (this.method.contractMethod().result().style() == ResultStyle.FUTURE)
 				? FutureThreads.scheduler() : RpcScheduler.CALLS.get();
-		return ScopedPublishers.defer(Objects.requireNonNull(this.scope), () -> results(failure), delivery);
+		Flux<Object> results = ScopedPublishers.defer(Objects.requireNonNull(this.scope), () -> results(failure),
+				delivery);
+		return this.method.contractMethod().result().many() ? results
+				: PendingSubscriber.counting(results, this.method.pending());
 	}
 
 	private @Nullable Object invoke(Throwable failure) throws Throwable {

@@ -10,6 +10,7 @@ import reactor.util.context.Context;
 
 import io.rpcnet.CallerSnapshot;
 import io.rpcnet.RpcContext;
+import io.rpcnet.internal.client.result.PendingSubscriber;
 import io.rpcnet.internal.client.result.ResultSubscriber;
 import io.rpcnet.internal.context.CallerLookup;
 import io.rpcnet.internal.context.CallerResolver;
@@ -62,7 +63,9 @@ final class MethodSubscription {
 			return;
 		}
 		try (RpcContext.Scope opened = propagated) {
-			publisher.subscribe(ResultSubscriber.of(actual, call.caller,
+			CoreSubscriber<? super Object> counted = method.contractMethod().result().many() ? actual
+					: new PendingSubscriber<>(actual, method.pending());
+			publisher.subscribe(ResultSubscriber.of(counted, call.caller,
 					lookup != null && method.contractMethod().result().style().isReactive()));
 			// The call may still be waiting for a node, a token or an interceptor
 			EncodedArguments encoded = call.encodedArguments();

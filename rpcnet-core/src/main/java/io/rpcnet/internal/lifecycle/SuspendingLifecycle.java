@@ -1,9 +1,11 @@
 package io.rpcnet.internal.lifecycle;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Supplier;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -23,6 +25,9 @@ import org.springframework.core.Ordered;
  * Beans may make calls while they are destroyed. So nothing is suspended in a context
  * that closes, and a stopped context resumes before it destroys its beans. Each
  * {@link ClientResource} closes after that.
+ * <p>
+ * A context that closes waits for its {@link OutgoingCalls} instead. By this last phase,
+ * web servers and listeners have stopped making new ones.
  */
 public final class SuspendingLifecycle
 		implements BeanFactoryPostProcessor, SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
@@ -31,8 +36,17 @@ public final class SuspendingLifecycle
 
 	private volatile boolean suspended;
 
-	public SuspendingLifecycle(ConfigurableApplicationContext context) {
+	private final Supplier<Duration> drainTimeout;
+
+	private volatile long closedAt = System.nanoTime();
+
+	/**
+	 * Create the lifecycle.
+	 * @param drainTimeout returns how long calls may take from the start of a shutdown
+	 */
+	public SuspendingLifecycle(ConfigurableApplicationContext context, Supplier<Duration> drainTimeout) {
 		this.context = context;
+		this.drainTimeout = drainTimeout;
 	}
 
 	@Override
@@ -43,6 +57,7 @@ public final class SuspendingLifecycle
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
+			this.closedAt = System.nanoTime();
 			start();
 		}
 	}
@@ -51,15 +66,19 @@ public final class SuspendingLifecycle
 	public synchronized void start() {
 		if (this.suspended) {
 			this.suspended = false;
-			inOrderOfCreation().forEach(Suspendable::resume);
+			inOrderOfCreation(Suspendable.class).forEach(Suspendable::resume);
 		}
 	}
 
 	@Override
 	public synchronized void stop() {
-		if (!this.suspended && !this.context.isClosed()) {
+		if (this.context.isClosed()) {
+			inOrderOfCreation(OutgoingCalls.class)
+				.forEach((calls) -> calls.awaitCalls(this.closedAt + this.drainTimeout.get().toNanos()));
+		}
+		else if (!this.suspended) {
 			this.suspended = true;
-			List<Suspendable> beans = new ArrayList<>(inOrderOfCreation());
+			List<Suspendable> beans = new ArrayList<>(inOrderOfCreation(Suspendable.class));
 			Collections.reverse(beans);
 			beans.forEach(Suspendable::suspend);
 			resumeBeforeDestruction();
@@ -74,12 +93,12 @@ public final class SuspendingLifecycle
 		}
 	}
 
-	private List<Suspendable> inOrderOfCreation() {
+	private <T> List<T> inOrderOfCreation(Class<T> type) {
 		SingletonBeanRegistry beans = this.context.getBeanFactory();
 		return Arrays.stream(beans.getSingletonNames())
 			.map(beans::getSingleton)
-			.filter(Suspendable.class::isInstance)
-			.map(Suspendable.class::cast)
+			.filter(type::isInstance)
+			.map(type::cast)
 			.toList();
 	}
 

@@ -41,6 +41,7 @@ import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.client.RetryBudget;
+import io.rpcnet.internal.client.result.PendingCalls;
 import io.rpcnet.internal.client.settings.CallSettings;
 import io.rpcnet.internal.client.settings.ClientSettings;
 import io.rpcnet.internal.client.settings.ContractSettings;
@@ -57,6 +58,7 @@ import io.rpcnet.internal.contract.ListedErrors;
 import io.rpcnet.internal.credentials.ClientTokens;
 import io.rpcnet.internal.forward.OverflowSelector;
 import io.rpcnet.internal.forward.Regions;
+import io.rpcnet.internal.lifecycle.OutgoingCalls;
 import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.settings.Refreshable;
@@ -65,7 +67,7 @@ import io.rpcnet.internal.wire.RouteMetadata;
 /**
  * Creates clients as JDK proxies. Their methods are prepared when the client is created.
  */
-public final class ProxyRpcClientFactory implements RpcClientFactory {
+public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCalls {
 
 	private static final Logger logger = LoggerFactory.getLogger(ProxyRpcClientFactory.class);
 
@@ -100,6 +102,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 	private final Map<Class<?>, Client> clients = new ConcurrentHashMap<>();
 
 	private final Map<Tagged, Client> tagged = new ConcurrentHashMap<>();
+
+	private final PendingCalls pending = new PendingCalls();
 
 	private volatile boolean ready;
 
@@ -184,6 +188,11 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 		PayloadCodecs.prepareAside(this.formats);
 	}
 
+	@Override
+	public void awaitCalls(long deadline) {
+		this.pending.await(deadline);
+	}
+
 	/** Check the methods of each client, including those that are created later. */
 	public void check(Consumer<Collection<ClientMethod>> check) {
 		this.check = check;
@@ -240,7 +249,8 @@ public final class ProxyRpcClientFactory implements RpcClientFactory {
 				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract, fixed),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings());
+				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings(),
+ this.pending.of(method.route()));
 	}
 
 	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, long signature, MethodCodec codec,

@@ -42,7 +42,7 @@ record CallerAdvice(ClientHandler client) implements MethodInterceptor {
 		CallerSnapshot caller = ThreadCallerAdvice.remember(invocation, method);
 		Object result = invocation.proceed();
 		return (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage)
-				? ContextualFuture.of(stage.toCompletableFuture(), method.callers(), caller, method.tracer()) : result;
+				? ContextualFuture.of(stage.toCompletableFuture(), method.callers(), caller, method.tracer(), method.pending()) : result;
 	}
 
 	private static Object resolvingCaller(Object result, ClientMethod method, CallerLookup lookup) {

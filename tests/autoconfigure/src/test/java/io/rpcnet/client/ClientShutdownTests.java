@@ -1,19 +1,26 @@
 package io.rpcnet.client;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.hamcrest.Matchers;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -27,6 +34,7 @@ import reactor.test.StepVerifier;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.internal.net.EventLoops;
@@ -96,6 +104,41 @@ class ClientShutdownTests {
 	}
 
 	@Test
+	void shutdownWaitsForCallsAndTheirStages() {
+		ConfigurableApplicationContext client = nodes.start(ClientApplication.class,
+				"--rpcnet.client.timeout=1h", "--rpcnet.lifecycle.drain-timeout=1h");
+		Inbox inbox = client.getBean(Inbox.class);
+		CompletableFuture<Boolean> chained = inbox.fetch("first")
+			.thenComposeAsync((first) -> inbox.fetch("second"))
+			.thenApply((second) -> client.isActive());
+		Thread closing = new Thread(client::close);
+		closing.start();
+		for (String letter : List.of("first", "second")) {
+			Awaitility.await().atMost(SOON).until(() -> Service.letters.containsKey(letter) && isAwaitingCalls(closing));
+			Service.letters.get(letter).complete(letter);
+		}
+		assertThat(chained).succeedsWithin(SOON).isEqualTo(true);
+		Awaitility.await().atMost(SOON).until(() -> !closing.isAlive());
+	}
+
+	private static boolean isAwaitingCalls(Thread thread) {
+		return Stream.of(thread.getStackTrace()).anyMatch((frame) -> frame.getMethodName().equals("awaitCalls"));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void callThatOutlastsTheDrainTimeoutIsLoggedAndCutOff(CapturedOutput output) {
+		ConfigurableApplicationContext client = nodes.start(ClientApplication.class, "--rpcnet.client.timeout=1h",
+				"--rpcnet.lifecycle.drain-timeout=10ms");
+		CompletableFuture<String> call = client.getBean(Inbox.class).fetch("late");
+		Awaitility.await().atMost(SOON).until(() -> Service.letters.containsKey("late"));
+		client.close();
+		Service.letters.get("late").complete("late");
+		assertThat(call).failsWithin(SOON).withThrowableThat().withCauseInstanceOf(RpcException.class);
+		assertThat(output).contains("'rpcnet.lifecycle.drain-timeout': {test.Inbox.fetch=1}");
+	}
+
+	@Test
 	void streamThatRetriesForeverLetsTheEventLoopsEnd() {
 		ConfigurableApplicationContext client = nodes.start(ClientApplication.class);
 		EventLoops loops = client.getBean(EventLoops.class);
@@ -134,6 +177,8 @@ class ClientShutdownTests {
 
 		boolean isOpen();
 
+		CompletableFuture<String> fetch(String letter);
+
 		Flux<Boolean> watch();
 
 	}
@@ -142,6 +187,13 @@ class ClientShutdownTests {
 	static class Service implements Inbox {
 
 		private static final AtomicInteger received = new AtomicInteger();
+
+		private static final Map<String, CompletableFuture<String>> letters = new ConcurrentHashMap<>();
+
+		@Override
+		public CompletableFuture<String> fetch(String letter) {
+			return letters.computeIfAbsent(letter, (key) -> new CompletableFuture<>());
+		}
 
 		@Override
 		public Mono<Void> put(byte[] data) {

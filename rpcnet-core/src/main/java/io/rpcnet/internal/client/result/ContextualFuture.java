@@ -1,5 +1,6 @@
 package io.rpcnet.internal.client.result;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -53,12 +54,12 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	 */
 	@SuppressWarnings("try")
 	public static <T> CompletableFuture<T> of(CompletableFuture<T> call, CallerResolver callers,
-			@Nullable CallerSnapshot caller, @Nullable CallTracer tracer) {
+			@Nullable CallerSnapshot caller, @Nullable CallTracer tracer, PendingCalls.Counter pending) {
 		if (call instanceof ContextualFuture) {
 			return call;
 		}
 		CallerDoubt lost = (caller != null) ? caller.doubt(CallerDoubt.Reason.LOST) : null;
-		ContextualFuture<T> future = new ContextualFuture<>(new Origin(callers, lost, tracer), call);
+		ContextualFuture<T> future = new ContextualFuture<>(new Origin(callers, lost, tracer, pending), call);
 		call.whenComplete((value, failure) -> {
 			// Dependents such as those of allOf() are no stages of this future
 			try (RpcContext.Scope marked = ThreadCaller.complete(future.origin.lost())) {
@@ -136,6 +137,15 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 		return cancelled;
 	}
 
+	@Override
+	public Executor defaultExecutor() {
+		return counting(super.defaultExecutor());
+	}
+
+	private Executor counting(Executor executor) {
+		return this.origin.pending().counting(Objects.requireNonNull(executor));
+	}
+
 	// The JDK's minimal stage would lose the context. A copy also protects this future
 	@Override
 	public CompletionStage<T> minimalCompletionStage() {
@@ -161,7 +171,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public <U> CompletableFuture<U> thenApplyAsync(Function<? super T, ? extends U> stage, Executor executor) {
-		return super.thenApplyAsync(context().function(stage), executor);
+		return super.thenApplyAsync(context().function(stage), counting(executor));
 	}
 
 	@Override
@@ -176,7 +186,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public CompletableFuture<Void> thenAcceptAsync(Consumer<? super T> stage, Executor executor) {
-		return super.thenAcceptAsync(context().consumer(stage), executor);
+		return super.thenAcceptAsync(context().consumer(stage), counting(executor));
 	}
 
 	@Override
@@ -191,7 +201,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public CompletableFuture<Void> thenRunAsync(Runnable stage, Executor executor) {
-		return super.thenRunAsync(context().runnable(stage), executor);
+		return super.thenRunAsync(context().runnable(stage), counting(executor));
 	}
 
 	@Override
@@ -209,7 +219,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public <U, V> CompletableFuture<V> thenCombineAsync(CompletionStage<? extends U> other,
 			BiFunction<? super T, ? super U, ? extends V> stage, Executor executor) {
-		return super.thenCombineAsync(other, context().biFunction(stage), executor);
+		return super.thenCombineAsync(other, context().biFunction(stage), counting(executor));
 	}
 
 	@Override
@@ -227,7 +237,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public <U> CompletableFuture<Void> thenAcceptBothAsync(CompletionStage<? extends U> other,
 			BiConsumer<? super T, ? super U> stage, Executor executor) {
-		return super.thenAcceptBothAsync(other, context().biConsumer(stage), executor);
+		return super.thenAcceptBothAsync(other, context().biConsumer(stage), counting(executor));
 	}
 
 	@Override
@@ -242,7 +252,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public CompletableFuture<Void> runAfterBothAsync(CompletionStage<?> other, Runnable stage, Executor executor) {
-		return super.runAfterBothAsync(other, context().runnable(stage), executor);
+		return super.runAfterBothAsync(other, context().runnable(stage), counting(executor));
 	}
 
 	@Override
@@ -259,7 +269,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public <U> CompletableFuture<U> applyToEitherAsync(CompletionStage<? extends T> other, Function<? super T, U> stage,
 			Executor executor) {
-		return super.applyToEitherAsync(other, context().function(stage), executor);
+		return super.applyToEitherAsync(other, context().function(stage), counting(executor));
 	}
 
 	@Override
@@ -275,7 +285,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public CompletableFuture<Void> acceptEitherAsync(CompletionStage<? extends T> other, Consumer<? super T> stage,
 			Executor executor) {
-		return super.acceptEitherAsync(other, context().consumer(stage), executor);
+		return super.acceptEitherAsync(other, context().consumer(stage), counting(executor));
 	}
 
 	@Override
@@ -290,7 +300,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public CompletableFuture<Void> runAfterEitherAsync(CompletionStage<?> other, Runnable stage, Executor executor) {
-		return super.runAfterEitherAsync(other, context().runnable(stage), executor);
+		return super.runAfterEitherAsync(other, context().runnable(stage), counting(executor));
 	}
 
 	@Override
@@ -306,7 +316,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public <U> CompletableFuture<U> thenComposeAsync(Function<? super T, ? extends CompletionStage<U>> stage,
 			Executor executor) {
-		return super.thenComposeAsync(context().function(stage), executor);
+		return super.thenComposeAsync(context().function(stage), counting(executor));
 	}
 
 	@Override
@@ -321,7 +331,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public CompletableFuture<T> whenCompleteAsync(BiConsumer<? super T, ? super Throwable> stage, Executor executor) {
-		return super.whenCompleteAsync(context().biConsumer(stage), executor);
+		return super.whenCompleteAsync(context().biConsumer(stage), counting(executor));
 	}
 
 	@Override
@@ -337,7 +347,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public <U> CompletableFuture<U> handleAsync(BiFunction<? super T, Throwable, ? extends U> stage,
 			Executor executor) {
-		return super.handleAsync(context().biFunction(stage), executor);
+		return super.handleAsync(context().biFunction(stage), counting(executor));
 	}
 
 	@Override
@@ -352,7 +362,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 
 	@Override
 	public CompletableFuture<T> exceptionallyAsync(Function<Throwable, ? extends T> stage, Executor executor) {
-		return super.exceptionallyAsync(context().function(stage), executor);
+		return super.exceptionallyAsync(context().function(stage), counting(executor));
 	}
 
 	@Override
@@ -368,7 +378,7 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	@Override
 	public CompletableFuture<T> exceptionallyComposeAsync(Function<Throwable, ? extends CompletionStage<T>> stage,
 			Executor executor) {
-		return super.exceptionallyComposeAsync(context().function(stage), executor);
+		return super.exceptionallyComposeAsync(context().function(stage), counting(executor));
 	}
 
 	/**
@@ -377,8 +387,9 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	 * @param callers resolves the callers of stages
 	 * @param lost what code lacks that gets the result without a caller, or null
 	 * @param tracer the tracer, or null
+	 * @param pending counts the asynchronous stages, which a shutdown waits for
 	 */
-	private record Origin(CallerResolver callers, @Nullable CallerDoubt lost, @Nullable CallTracer tracer) {
+	private record Origin(CallerResolver callers, @Nullable CallerDoubt lost, @Nullable CallTracer tracer, PendingCalls.Counter pending) {
 
 	}
 

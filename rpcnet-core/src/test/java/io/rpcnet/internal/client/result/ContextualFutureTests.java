@@ -32,7 +32,7 @@ class ContextualFutureTests {
 	private final Sinks.One<String> response = Sinks.one();
 
 	private final CompletableFuture<String> future = ContextualFuture.of(this.response.asMono().toFuture(),
-			CallerResolver.NONE, null, null);
+			CallerResolver.NONE, null, null, new PendingCalls().of("shop.Stock.count"));
 
 	static Stream<Method> eachStageRunsInTheContextInWhichItWasAttached() {
 		return Stream.of(CompletionStage.class.getMethods()).filter((method) -> method.getParameterCount() > 0);
