@@ -51,10 +51,10 @@ public @interface RpcMethod {
 	 * another region rejected it.
 	 * <p>
 	 * A handler that has started runs to its end, unless a timeout is set for the call or
-	 * its method. Any other timeout, and a deadline that the call inherits, limit only the time until
-	 * the handler starts. The server logs a warning if a timeout or a drain stops the
-	 * handler. It logs a failure of the handler at DEBUG, or at ERROR for an unexpected
-	 * exception.
+	 * its method. Any other timeout, and a deadline that the call inherits, limit only
+	 * the time until the handler starts. The server logs a warning if a timeout or a
+	 * drain stops the handler. It logs a failure of the handler at DEBUG, or at ERROR for
+	 * an unexpected exception.
 	 * <p>
 	 * A node that drops a call logs a warning, at most every ten seconds for each status,
 	 * and counts the call in {@code rpc.oneway.dropped} with one of these {@code side}

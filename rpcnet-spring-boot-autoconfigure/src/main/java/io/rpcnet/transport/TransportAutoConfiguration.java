@@ -163,9 +163,10 @@ public final class TransportAutoConfiguration {
 
 	@Bean
 	static SuspendingLifecycle rpcSuspendingLifecycle(ConfigurableApplicationContext context) {
-		return new SuspendingLifecycle(context, () -> Binder.get(context.getEnvironment())
-			.bindOrCreate("rpcnet.lifecycle", LifecycleProperties.class)
-			.drainTimeout());
+		return new SuspendingLifecycle(context,
+				() -> Binder.get(context.getEnvironment())
+					.bindOrCreate("rpcnet.lifecycle", LifecycleProperties.class)
+					.drainTimeout());
 	}
 
 	@Configuration(proxyBeanMethods = false)

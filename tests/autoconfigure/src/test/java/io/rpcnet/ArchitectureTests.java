@@ -415,7 +415,8 @@ class ArchitectureTests {
 		if (constructor && created.isAssignableTo(Thread.class)) {
 			return true;
 		}
-		boolean factory = method.getName().matches("(new|create|default|privileged).*");
+		// A future's default executor runs only the application's stages
+		boolean factory = method.getName().matches("(new|create|default(?!Executor)|privileged).*");
 		return (constructor || factory) && !method.getOwner().getName().startsWith("io.rpcnet.")
 				&& Stream.of(Executor.class, Scheduler.class, ThreadFactory.class, Timer.class)
 					.anyMatch(created::isAssignableTo)

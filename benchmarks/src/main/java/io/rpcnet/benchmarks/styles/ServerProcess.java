@@ -46,8 +46,7 @@ public final class ServerProcess {
 				"--spring.main.sources=" + contender.service().getName(), "--connections=" + connections,
 				"--spring.threads.virtual.enabled=" + contender.usesVirtualThreads(),
 				"--netflix=" + contender.usesNetflix(),
-				"--rpcnet.server.handlers.adaptive-limit=" + contender.usesAdaptiveLimit(),
-				"--rpcnet.server.port=0",
+				"--rpcnet.server.handlers.adaptive-limit=" + contender.usesAdaptiveLimit(), "--rpcnet.server.port=0",
 				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.bundle=node",
 				// One connection stands in for those of many callers
 				"--rpcnet.server.max-requests-per-connection=1000000", "--logging.level.io.rpcnet=ERROR");

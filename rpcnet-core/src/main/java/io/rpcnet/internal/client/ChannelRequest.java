@@ -81,7 +81,10 @@ final class ChannelRequest extends CallFlux<ClientCall, Object, ByteBuf> {
 		return new ApplicationErrorException("The caller's stream failed");
 	}
 
-	/** The first item, or one with files, encoded early for the reasons at {@link EncodedArguments}. */
+	/**
+	 * The first item, or one with files, encoded early for the reasons at
+	 * {@link EncodedArguments}.
+	 */
 	private record EncodedItem(ByteBuf data) {
 	}
 

@@ -290,7 +290,9 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return !clientMethod().selector().hasChoice();
 	}
 
-	/** Return whether only the first item of a stream has a time limit, and is missing. */
+	/**
+	 * Return whether only the first item of a stream has a time limit, and is missing.
+	 */
 	boolean awaitsFirstItem() {
 		return clientMethod().contractMethod().result().many() && this.deadline.firstItem() != null
 				&& !this.deadline.limited() && !hasItems();

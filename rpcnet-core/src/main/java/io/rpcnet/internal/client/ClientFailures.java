@@ -85,8 +85,8 @@ final class ClientFailures {
 	static RpcException deadlineExceeded(ClientCall call, @Nullable Throwable cause) {
 		// A call whose deadline had already passed has not looked for a node
 		String advice = (call.node() == null && !Duration.ZERO.equals(call.deadline().limit())) ? " " + whyUnsent(call)
-				: call.awaitsFirstItem()
-						? " If the first item may take longer, declare @RpcMethod(timeout = \"none\")." : "";
+				: call.awaitsFirstItem() ? " If the first item may take longer, declare @RpcMethod(timeout = \"none\")."
+						: "";
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,

@@ -68,7 +68,8 @@ public final class ClientInvoker {
 		}
 		// Unlike block(), a future does not capture the thread-locals itself
 		return ContextualFuture.of((ReactorPropagation.isAutomatic() ? result.contextCapture() : result).toFuture(),
-				method.callers(), (lookup != null) ? lookup.resolve(Context.empty()) : null, method.tracer(), method.pending());
+				method.callers(), (lookup != null) ? lookup.resolve(Context.empty()) : null, method.tracer(),
+				method.pending());
 	}
 
 	/**

@@ -69,7 +69,7 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
 				CallerResolver.NONE, null, vouchers, budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings(),
- new PendingCalls().of(method.route()));
+				new PendingCalls().of(method.route()));
 	}
 
 	/**

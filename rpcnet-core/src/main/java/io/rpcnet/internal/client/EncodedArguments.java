@@ -48,9 +48,8 @@ final class EncodedArguments {
 		this.codec = method.codec().arguments();
 		this.arguments = arguments;
 		this.needsSnapshot = returnsEarly(method);
-		this.reading = method.codec().hasFileArguments() ? readFiles(
-				(consumed != null) ? new FallbackCopies(method.contractMethod().javaMethod(), arguments, consumed) : null)
-				: null;
+		this.reading = method.codec().hasFileArguments() ? readFiles((consumed != null)
+				? new FallbackCopies(method.contractMethod().javaMethod(), arguments, consumed) : null) : null;
 	}
 
 	/**
@@ -70,9 +69,8 @@ final class EncodedArguments {
 	}
 
 	private Mono<Void> readFiles(@Nullable FallbackCopies copies) {
-		return Mono
-			.defer(() -> Mono.<Void>fromRunnable(() -> encode(copies))
-				.subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
+		return Mono.defer(
+				() -> Mono.<Void>fromRunnable(() -> encode(copies)).subscribeOn(RpcScheduler.PAYLOADS.ifNonBlocking()))
 			.cache();
 	}
 

@@ -42,9 +42,10 @@ public record MethodCodec(String mimeType, ArgumentsCodec arguments, @Nullable V
 		ArgumentsCodec arguments = new ArgumentsCodec(method,
 				named(codec, new PayloadNames(method, method.values(), false, views)));
 		ValueCodec item = (method.stream() != null)
-				? value(method.stream().type(), true, named(codec, new PayloadNames(method, List.of(), false, views))) : null;
-		ValueCodec result = (method.resultType() != null)
-				? value(method.resultType(), method.result().many(), named(codec, new PayloadNames(method, List.of(), true, views))) : null;
+				? value(method.stream().type(), true, named(codec, new PayloadNames(method, List.of(), false, views)))
+				: null;
+		ValueCodec result = (method.resultType() != null) ? value(method.resultType(), method.result().many(),
+				named(codec, new PayloadNames(method, List.of(), true, views))) : null;
 		return new MethodCodec(codec.mimeType(), arguments, item, result, errors);
 	}
 

@@ -50,7 +50,8 @@ final class SharedResults {
 			new Rule(Role.SINK, REACTOR, "(Mono|Flux)Create\\$.*Sink", "success|next|error|complete"),
 			new Rule(Role.SINK, KOTLIN, "CancellableContinuation(Impl)?", "dispatchResume|resume.*"),
 			new Rule(Role.SINK, KOTLIN + "channels.", ANY, ANY),
-			// Each attempt but the first is scheduled by the thread that has failed a future
+			// Each attempt but the first is scheduled by the thread that has failed a
+			// future
 			new Rule(Role.SINK, RETRY, "Retry\\$AsyncRetryBlock", "run"),
 			new Rule(Role.PRIVATE_SINK, RETRY, "Retry", ANY),
 			new Rule(Role.PRIVATE_SINK, REACTOR, "Flux(RetryWhen|RepeatWhen|Window).*", ANY),

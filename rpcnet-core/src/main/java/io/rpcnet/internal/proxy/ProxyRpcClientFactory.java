@@ -250,7 +250,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract, fixed),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
 				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings(),
- this.pending.of(method.route()));
+				this.pending.of(method.route()));
 	}
 
 	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, long signature, MethodCodec codec,

@@ -338,8 +338,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	}
 
 	/**
-	 * Decide whether the call ends because its deadline has passed. A one-way call with
-	 * a general timeout either expires or starts, but never both.
+	 * Decide whether the call ends because its deadline has passed. A one-way call with a
+	 * general timeout either expires or starts, but never both.
 	 */
 	boolean tryExpire() {
 		if (!limitsOnlyStart()) {

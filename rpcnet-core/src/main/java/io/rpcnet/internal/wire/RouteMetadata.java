@@ -229,7 +229,8 @@ public final class RouteMetadata {
 		THIS_REGION(new byte[0]),
 
 		/**
-		 * To a node of the caller's region, as a one-way call whose timeout limits only its start.
+		 * To a node of the caller's region, as a one-way call whose timeout limits only
+		 * its start.
 		 */
 		THIS_REGION_ONLY_TO_START(new byte[] { CallMetadata.ONLY_TO_START_ITEM, 0 }),
 

@@ -75,8 +75,7 @@ class SentStreamTests {
 
 	@Test
 	void whenSourceThrowsThenItsCallAloneFails() {
-		SentStream stream = stream(
-				Flux.from((subscriber) -> subscriber.onSubscribe(source((n) -> throwError()))));
+		SentStream stream = stream(Flux.from((subscriber) -> subscriber.onSubscribe(source((n) -> throwError()))));
 		StepVerifier.create(stream.attempt()).expectErrorMessage("of the caller").verify();
 		SentStream refused = stream((subscriber) -> throwError());
 		StepVerifier.create(refused.attempt()).expectErrorMessage("of the caller").verify();

@@ -41,8 +41,8 @@ record CallerAdvice(ClientHandler client) implements MethodInterceptor {
 		}
 		CallerSnapshot caller = ThreadCallerAdvice.remember(invocation, method);
 		Object result = invocation.proceed();
-		return (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage)
-				? ContextualFuture.of(stage.toCompletableFuture(), method.callers(), caller, method.tracer(), method.pending()) : result;
+		return (style == ResultStyle.FUTURE && result instanceof CompletionStage<?> stage) ? ContextualFuture
+			.of(stage.toCompletableFuture(), method.callers(), caller, method.tracer(), method.pending()) : result;
 	}
 
 	private static Object resolvingCaller(Object result, ClientMethod method, CallerLookup lookup) {

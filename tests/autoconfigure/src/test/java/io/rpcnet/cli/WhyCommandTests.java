@@ -115,9 +115,10 @@ class WhyCommandTests {
 			exchange.close();
 		});
 		issuer.start();
-		start("stock", StockNode.class, "--rpcnet.server.handlers.max-threads=4");
+		start("stock", StockNode.class, "--rpcnet.server.handlers.max-threads=4",
+				"--rpcnet.server.handlers.interrupt-on-cancel=true");
 		String seed = NodesExtension.seed(started.get("stock"));
-		start("orders", OrdersNode.class, seed,
+		start("orders", OrdersNode.class, seed, "--rpcnet.server.handlers.interrupt-on-cancel=true",
 				"--rpcnet.server.handlers.contracts[why.Orders].methods.query.interrupt-on-cancel=false",
 				"--" + IDENTITY.formatted("guest", "rpcnet:read"));
 		start("director", Empty.class, seed, "--rpcnet.server.enabled=true");

@@ -105,8 +105,8 @@ class ClientShutdownTests {
 
 	@Test
 	void shutdownWaitsForCallsAndTheirStages() {
-		ConfigurableApplicationContext client = nodes.start(ClientApplication.class,
-				"--rpcnet.client.timeout=1h", "--rpcnet.lifecycle.drain-timeout=1h");
+		ConfigurableApplicationContext client = nodes.start(ClientApplication.class, "--rpcnet.client.timeout=1h",
+				"--rpcnet.lifecycle.drain-timeout=1h");
 		Inbox inbox = client.getBean(Inbox.class);
 		CompletableFuture<Boolean> chained = inbox.fetch("first")
 			.thenComposeAsync((first) -> inbox.fetch("second"))
@@ -114,7 +114,9 @@ class ClientShutdownTests {
 		Thread closing = new Thread(client::close);
 		closing.start();
 		for (String letter : List.of("first", "second")) {
-			Awaitility.await().atMost(SOON).until(() -> Service.letters.containsKey(letter) && isAwaitingCalls(closing));
+			Awaitility.await()
+				.atMost(SOON)
+				.until(() -> Service.letters.containsKey(letter) && isAwaitingCalls(closing));
 			Service.letters.get(letter).complete(letter);
 		}
 		assertThat(chained).succeedsWithin(SOON).isEqualTo(true);

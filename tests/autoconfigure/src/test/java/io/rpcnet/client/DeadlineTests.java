@@ -37,7 +37,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class DeadlineTests {
 
 	@RegisterExtension
-	private static final NodesExtension nodes = NodesExtension.withFixedMembership();
+	private static final NodesExtension nodes = NodesExtension.withFixedMembership()
+		.properties("rpcnet.server.handlers.interrupt-on-cancel=true");
 
 	private static Front front;
 

@@ -52,8 +52,8 @@ class LongStreamTests {
 	void onlyProgressAndTheDeclarationLiftTheGeneralTimeout() {
 		assertThat(streams.hasDeadline().block()).isFalse();
 		Flux<Mono<Long>> calls = Flux.just(streams.upload(SLOW), streams.quiet().next(),
-				streams.upload(SLOW.take(2).concatWith(Mono.never())), streams.limited(SLOW), streams.upload(SLOW)
-					.contextWrite(Context.of(RpcContext.class, RpcContext.ofDeadlineAfter(TIMEOUT))));
+				streams.upload(SLOW.take(2).concatWith(Mono.never())), streams.limited(SLOW),
+				streams.upload(SLOW).contextWrite(Context.of(RpcContext.class, RpcContext.ofDeadlineAfter(TIMEOUT))));
 		assertThat(calls
 			.flatMapSequential((call) -> call.map(String::valueOf)
 				.onErrorResume(RpcException.class, (ex) -> Mono.just(ex.status().name())))

@@ -28,7 +28,8 @@ class SharedFutureTests {
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("rpcnet.client.wait-for-worker=60s", "rpcnet.client.timeout=60s");
+		.properties("rpcnet.client.wait-for-worker=60s", "rpcnet.client.timeout=60s",
+				"rpcnet.server.handlers.interrupt-on-cancel=true");
 
 	@Test
 	void callThatJoinsDuringTheCancellationEndsLikeACallAfterIt() {

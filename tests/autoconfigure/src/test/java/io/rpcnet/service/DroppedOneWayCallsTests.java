@@ -137,7 +137,8 @@ class DroppedOneWayCallsTests {
 	@Test
 	@Tag("slow")
 	void handlerThatADrainInterruptsDoesNotMakeWayForQueuedCalls() {
-		Sales sales = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.lifecycle.drain-timeout=1ms");
+		Sales sales = start("--rpcnet.server.handlers.max-threads=1", "--rpcnet.lifecycle.drain-timeout=1ms",
+				"--rpcnet.server.handlers.interrupt-on-cancel=true");
 		occupyTheHandler(sales);
 		for (int i = 0; i < 500; i++) {
 			sales.hold(null);

@@ -140,8 +140,9 @@ class HandlerThreadsTests {
 
 	@Test
 	@EnabledForJreRange(min = JRE.JAVA_21)
-	void cancellingInterruptsAVirtualThread() {
-		Remote remote = start("--spring.threads.virtual.enabled=true");
+	void whenInterruptsAreEnabledThenCancellingInterruptsAVirtualThread() {
+		Remote remote = start("--spring.threads.virtual.enabled=true",
+				"--rpcnet.server.handlers.interrupt-on-cancel=true");
 		Disposable call = remote.waiting().subscribe();
 		Awaitility.await().untilAsserted(() -> assertThat(Service.begun).hasValue(1));
 		call.dispose();

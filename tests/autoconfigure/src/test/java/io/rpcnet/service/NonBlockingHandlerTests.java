@@ -53,7 +53,7 @@ class NonBlockingHandlerTests {
 	static void start() {
 		shared.join("one",
 				shared.start(Server.class,
-						"--rpcnet.server.handlers.contracts.quick.methods.kept.interrupt-on-cancel=false"),
+						"--rpcnet.server.handlers.contracts.quick.methods.cancelled.interrupt-on-cancel=true"),
 				Map.of(), "quick", "lambda", "waiting");
 		client = shared.start(Client.class);
 		remote = client.getBean(Remote.class);

@@ -173,8 +173,7 @@ class PolicyRefreshTests {
 			.retrieve()
 			.toBodilessEntity();
 		assertThat(slow.block()).isZero();
-		assertThat(output).contains("Applied 'rpcnet.client.timeout': 50ms -> 1m",
-				"The one-way methods [policy.Stock.note]", "change its policy");
+		assertThat(output).contains("Applied 'rpcnet.client.timeout': 50ms -> 1m", "change its policy");
 	}
 
 	@Test
@@ -392,9 +391,6 @@ class PolicyRefreshTests {
 		@RpcMethod(timeout = "1m")
 		Flux<Integer> watch();
 
-		@RpcMethod(oneway = true)
-		void note();
-
 		String peer();
 
 	}
@@ -436,10 +432,6 @@ class PolicyRefreshTests {
 		@Override
 		public Flux<Integer> watch() {
 			return hold().flux();
-		}
-
-		@Override
-		public void note() {
 		}
 
 		@Override

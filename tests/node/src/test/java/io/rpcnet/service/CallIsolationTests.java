@@ -62,7 +62,7 @@ class CallIsolationTests {
 
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("rpcnet.client.wait-for-worker=1m");
+		.properties("rpcnet.client.wait-for-worker=1m", "rpcnet.server.handlers.interrupt-on-cancel=true");
 
 	private static ConfigurableApplicationContext worker;
 
@@ -177,10 +177,9 @@ class CallIsolationTests {
 
 	@Test
 	@EnabledForJreRange(minVersion = 21)
-	void virtualThreadsWarnAboutInterruptsAndLetThousandsOfCallsWait(CapturedOutput output) {
+	void virtualThreadsLetThousandsOfCallsWait() {
 		try (ConfigurableApplicationContext virtual = nodes.start(Worker.class, "--spring.threads.virtual.enabled=true",
 				"--rpcnet.server.max-requests-per-connection=20000")) {
-			assertThat(output).containsOnlyOnce("An interrupt closes the socket");
 			assertThat(placeOrders(virtual, 5000, SOON)).hasSize(5000).containsOnly("5");
 		}
 	}

@@ -128,10 +128,7 @@ class OrderFollowerTests {
 	}
 
 	private void follow(OrderEvents events) {
-		this.subscription = new OrderFollower(events).follow(0)
-			.doOnNext(this.received::add)
-			.then()
-			.toFuture();
+		this.subscription = new OrderFollower(events).follow(0).doOnNext(this.received::add).then().toFuture();
 	}
 
 	private void killAndReplaceWorkers() throws IOException {

@@ -389,7 +389,8 @@ public final class ContextualFuture<T> extends CompletableFuture<T> {
 	 * @param tracer the tracer, or null
 	 * @param pending counts the asynchronous stages, which a shutdown waits for
 	 */
-	private record Origin(CallerResolver callers, @Nullable CallerDoubt lost, @Nullable CallTracer tracer, PendingCalls.Counter pending) {
+	private record Origin(CallerResolver callers, @Nullable CallerDoubt lost, @Nullable CallTracer tracer,
+			PendingCalls.Counter pending) {
 
 	}
 

@@ -97,8 +97,7 @@ final class IntrospectingVerifier implements TokenVerifier {
 			Introspector.Introspected found = this.introspector.authenticate(token);
 			boolean perCall = this.introspector.hasConverterBean() || MutablePrincipals.needsCopy(found.principal());
 			return new Result(VerifiedToken.of(found.user(), this.authorityPrefix), found.principal().getAttributes(),
-					Map.of(), found.expiresAt(), recheckAt,
-					perCall ? conversion(token, found.principal()) : null);
+					Map.of(), found.expiresAt(), recheckAt, perCall ? conversion(token, found.principal()) : null);
 		}
 		catch (RpcException ex) {
 			throw remember(token, ex);

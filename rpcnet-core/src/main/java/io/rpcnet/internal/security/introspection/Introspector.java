@@ -92,8 +92,8 @@ record Introspector(Function<String, Optional<OAuth2AuthenticatedPrincipal>> pri
 	 * @throws RpcException if the converter rejects its user, or fails
 	 */
 	Authentication convert(BearerToken token, OAuth2AuthenticatedPrincipal principal) {
-		return require(token,
-				() -> this.converter.apply(token.reveal(), MutablePrincipals.copy(principal)).filter(Authentication::isAuthenticated));
+		return require(token, () -> this.converter.apply(token.reveal(), MutablePrincipals.copy(principal))
+			.filter(Authentication::isAuthenticated));
 	}
 
 	private static <T> T require(BearerToken token, Supplier<Optional<T>> step) {
