@@ -24,7 +24,6 @@ package io.rpcnet.client;
  * future, a fork-join task that runs while another waits, or an unconfined coroutine that
  * another one resumes. Spring's suspend controllers are unconfined, so call suspend
  * methods there</li>
- * <li>a repeated attempt of a future that Resilience4j retries</li>
  * <li>a task or a Reactor context to which Micrometer has copied the thread-locals of
  * such a callback</li>
  * </ul>

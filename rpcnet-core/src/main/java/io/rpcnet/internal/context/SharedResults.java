@@ -29,8 +29,6 @@ final class SharedResults {
 
 	private static final String KOTLIN = "kotlinx.coroutines.";
 
-	private static final String RETRY = "io.github.resilience4j.retry.";
-
 	private static final String SIGNALS = "on(Next|Error|Complete)";
 
 	private static final String ANY = ".*";
@@ -50,10 +48,6 @@ final class SharedResults {
 			new Rule(Role.SINK, REACTOR, "(Mono|Flux)Create\\$.*Sink", "success|next|error|complete"),
 			new Rule(Role.SINK, KOTLIN, "CancellableContinuation(Impl)?", "dispatchResume|resume.*"),
 			new Rule(Role.SINK, KOTLIN + "channels.", ANY, ANY),
-			// Each attempt but the first is scheduled by the thread that has failed a
-			// future
-			new Rule(Role.SINK, RETRY, "Retry\\$AsyncRetryBlock", "run"),
-			new Rule(Role.PRIVATE_SINK, RETRY, "Retry", ANY),
 			new Rule(Role.PRIVATE_SINK, REACTOR, "Flux(RetryWhen|RepeatWhen|Window).*", ANY),
 			new Rule(Role.PRIVATE_SINK, KOTLIN + "reactor.", ANY, ANY),
 			new Rule(Role.PRIVATE_SINK, KOTLIN + "reactive.", ANY, ANY),

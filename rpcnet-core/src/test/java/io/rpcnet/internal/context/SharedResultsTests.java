@@ -1,22 +1,17 @@
 package io.rpcnet.internal.context;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
-import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 import com.google.common.util.concurrent.SettableFuture;
-import io.github.resilience4j.retry.RetryConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.reactivestreams.Publisher;
@@ -133,21 +128,6 @@ class SharedResultsTests {
 		future.addListener(this.search, Runnable::run);
 		assertThat(isShared(() -> future.set(1))).isTrue();
 		assertThat(isShared(() -> future.addListener(this.search, Runnable::run))).isFalse();
-	}
-
-	@Test
-	void retryOfAFutureByResilience4jIsAHandOffUnlikeItsFirstAttempt() {
-		List<Boolean> attempts = new ArrayList<>();
-		ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
-		RetryConfig twice = RetryConfig.custom().maxAttempts(2).waitDuration(Duration.ofMillis(1)).build();
-		CompletionStage<Object> result = io.github.resilience4j.retry.Retry.of("stock", twice)
-			.executeCompletionStage(scheduler, () -> {
-				attempts.add(SharedResults.handOff() > SharedResults.OWNED);
-				return CompletableFuture.failedFuture(new IllegalStateException());
-			});
-		result.exceptionally(Throwable::getMessage).toCompletableFuture().join();
-		scheduler.shutdown();
-		assertThat(attempts).containsExactly(false, true);
 	}
 
 	@Test
