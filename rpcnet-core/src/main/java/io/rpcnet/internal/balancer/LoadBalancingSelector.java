@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -40,6 +43,8 @@ import io.rpcnet.internal.wire.NodeReadiness;
  * replaced when membership changes. Choosing takes no lock.
  */
 public final class LoadBalancingSelector implements NodeSelector {
+
+	private static final Logger logger = LoggerFactory.getLogger(LoadBalancingSelector.class);
 
 	private final NodeContract contract;
 
@@ -70,6 +75,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 
 	/** Whether calls go to any member, whichever contracts it announces. */
 	private final boolean callsAnyMember;
+
+	private final AtomicBoolean affinityReported = new AtomicBoolean();
 
 	private final DualStackNodes dualStack = new DualStackNodes();
 
@@ -356,6 +363,10 @@ public final class LoadBalancingSelector implements NodeSelector {
 	@Override
 	public @Nullable NodeConnection pick(Map<String, String> tags, Set<String> rejecting, Set<String> failing,
 			@Nullable String affinity) {
+		if (affinity != null && isOfDirectors() && !this.affinityReported.getAndSet(true)) {
+			logger.warn("Calls to '{}' have an affinity key, which directors ignore when they select a worker. "
+					+ "Select workers by tags, or call them as a member of the cluster", this.contract.name());
+		}
 		NodeConnection best = pickConnected(tags, rejecting, affinity);
 		if (best != null && best.isYielding()) {
 			// Again, because the last of the others may have connected since
