@@ -3,6 +3,7 @@ package io.rpcnet.internal.client.result;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 
 import reactor.core.CoreSubscriber;
+import reactor.core.Scannable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.FluxOperator;
 
@@ -49,6 +50,11 @@ public final class PendingSubscriber<T> extends PassingOperator<T> {
 		try {
 			super.onNext(result);
 		}
+		catch (Throwable ex) {
+			// The failure goes straight to the subscriber behind the one that has thrown
+			endIf(ENDING.compareAndSet(this, 0, 1));
+			throw ex;
+		}
 		finally {
 			this.counter.end();
 		}
@@ -80,6 +86,11 @@ public final class PendingSubscriber<T> extends PassingOperator<T> {
 	public void cancel() {
 		endIf(ENDING.compareAndSet(this, 0, 1));
 		super.cancel();
+	}
+
+	@Override
+	public String stepName() {
+		return Scannable.from(actual()).stepName();
 	}
 
 	private void endIf(boolean first) {
