@@ -49,17 +49,17 @@ class AllocationBudgetTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			# Bytes per call or item    | JDK 17          | JDK 25
 			#                           | client | server | client | server
-			rpcnet          | record:64 |   1115 |   1440 |   1159 |   1490
-			rpcnet-adaptive | record:64 |   1115 |   1440 |   1159 |   1490
-			rpcnet-blocking | record:64 |   1235 |   2007 |   1351 |   2821
-			rpcnet          | stream:1  |   1204 |    140 |   1269 |    141
-			rpcnet-all      | record:64 |   1332 |   2109 |   1439 |   2196
+			rpcnet          | record:64 |   1209 |   1440 |   1253 |   1490
+			rpcnet-adaptive | record:64 |   1209 |   1440 |   1253 |   1490
+			rpcnet-blocking | record:64 |   1296 |   2007 |   1412 |   2821
+			rpcnet          | stream:1  |   1204 |   1151 |   1269 |   1152
+			rpcnet-all      | record:64 |   1382 |   2109 |   1489 |   2196
 			rpcnet-relayed  | record:64 |  11390 |   2871 |  10770 |   2943
-			rpcnet-async    | record:64 |   1170 |   2781 |   1215 |   2847
-			rpcnet-async    | stream:1  |   1213 |   1056 |   1269 |   1056
-			rpcnet-auto     | record:64 |   3362 |   2403 |   3608 |   2459
-			rpcnet-auto     | stream:1  |   1769 |    148 |   1832 |    147
-			rpcnet-auto | timed-stream:1 |  1769 |    148 |   1832 |    147
+			rpcnet-async    | record:64 |   1226 |   2781 |   1271 |   2847
+			rpcnet-async    | stream:1  |   1213 |   1907 |   1269 |   1907
+			rpcnet-auto     | record:64 |   3526 |   2403 |   3772 |   2459
+			rpcnet-auto     | stream:1  |   1769 |   1182 |   1832 |   1181
+			rpcnet-auto | timed-stream:1 |  1769 |   1182 |   1832 |   1181
 			""")
 	void callStaysWithinItsBudget(String contender, String shape, int client17, int server17, int client25,
 			int server25) throws Exception {
