@@ -3,10 +3,12 @@ package shop.stock;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.locks.LockSupport;
 
 import shop.contracts.OutOfStockException;
 import shop.contracts.Stock;
 
+import io.rpcnet.RpcContext;
 import io.rpcnet.RpcService;
 
 @RpcService
@@ -28,12 +30,10 @@ class StockService implements Stock {
 	}
 
 	private void imitateSlowQuery() {
-		try {
-			Thread.sleep(3_000);
+		while (!RpcContext.current().isCancelled()) {
+			LockSupport.parkNanos(10_000_000);
 		}
-		catch (InterruptedException ex) {
-			throw new CancellationException();
-		}
+		throw new CancellationException();
 	}
 
 }
