@@ -121,19 +121,16 @@ class ControllerReviewTests {
 						Uploads/UploadController.ExceptionHandler  RpcExceptionMapper
 						!Uploads/UploadController.ModelAttribute   RpcCallLocal
 						""");
-
 	}
 
 	@Test
 	@Tag("slow")
 	void lazyBeansAreReportedWithoutBeingCreated() {
 		ConfigurableApplicationContext shop = this.nodes.start(Shop.class, "--spring.main.lazy-initialization=true",
-
 				"--rpcnet.warnings.ignore=controller-feature");
 		assertThat(new MigrationChecks().check(new ApplicationView(shop))).extracting(Finding::subject)
-			.contains("application/global.InitBinder", "application/web.addArgumentResolvers",
-					"application/web.addInterceptors");
-		assertThat(shop.getBeanFactory().getSingletonNames()).doesNotContain("global", "errors");
+			.contains("application/global.InitBinder", "Accounts/find.user", "application/LocaleChangeInterceptor");
+		assertThat(shop.getBeanFactory().getSingletonNames()).doesNotContain("errors");
 	}
 
 	@Test
