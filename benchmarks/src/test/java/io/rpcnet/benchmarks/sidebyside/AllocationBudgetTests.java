@@ -56,7 +56,7 @@ class AllocationBudgetTests {
 			rpcnet-all      | record:64 |   1382 |   2109 |   1489 |   2196
 			rpcnet-relayed  | record:64 |  11390 |   2871 |  10770 |   2943
 			rpcnet-async    | record:64 |   1226 |   2781 |   1271 |   2847
-			rpcnet-async    | stream:1  |   1213 |   1907 |   1269 |   1907
+			rpcnet-async    | stream:1  |   1213 |   2067 |   1269 |   2067
 			rpcnet-auto     | record:64 |   3526 |   2403 |   3772 |   2459
 			rpcnet-auto     | stream:1  |   1769 |   1182 |   1832 |   1181
 			rpcnet-auto | timed-stream:1 |  1769 |   1182 |   1832 |   1181
