@@ -59,8 +59,17 @@ class ConverterMappersTests {
 		assertThatNoException().isThrownBy(() -> start(Customized.class, "servlet"));
 	}
 
-	private void start(Class<?> configuration, String stack) {
-		this.nodes.start(Service.class, (builder) -> builder.sources(configuration),
+	@Test
+	@Tag("slow")
+	void lazyInitializationDoesNotHideAConverter() {
+		assertThatRuntimeException()
+			.isThrownBy(() -> start(Configurer.class, "servlet", "spring.main.lazy-initialization=true"))
+			.havingRootCause()
+			.withMessageContaining("[hidden-field:" + User.class.getName());
+	}
+
+	private void start(Class<?> configuration, String stack, String... properties) {
+		this.nodes.start(Service.class, (builder) -> builder.sources(configuration).properties(properties),
 				"--rpcnet.warnings.ignore=bypassed-filter-chain", "--spring.main.web-application-type=" + stack);
 	}
 

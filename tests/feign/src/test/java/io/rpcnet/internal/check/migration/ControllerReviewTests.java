@@ -127,10 +127,14 @@ class ControllerReviewTests {
 	@Tag("slow")
 	void lazyBeansAreReportedWithoutBeingCreated() {
 		ConfigurableApplicationContext shop = this.nodes.start(Shop.class, "--spring.main.lazy-initialization=true",
-				"--rpcnet.warnings.ignore=controller-feature");
+				"--rpcnet.warnings.ignore=controller-feature",
+				// Otherwise, another check needs the message converters, and so MVC's
+				// beans
+				"--rpcnet.serialization.apply-modules-and-views=false");
 		assertThat(new MigrationChecks().check(new ApplicationView(shop))).extracting(Finding::subject)
-			.contains("application/global.InitBinder", "Accounts/find.user", "application/LocaleChangeInterceptor");
-		assertThat(shop.getBeanFactory().getSingletonNames()).doesNotContain("errors");
+			.contains("application/global.InitBinder", "application/web.addArgumentResolvers",
+					"application/web.addInterceptors");
+		assertThat(shop.getBeanFactory().getSingletonNames()).doesNotContain("global", "errors");
 	}
 
 	@Test
