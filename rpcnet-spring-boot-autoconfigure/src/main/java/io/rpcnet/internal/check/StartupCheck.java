@@ -13,4 +13,12 @@ public interface StartupCheck {
 	/** Return the findings, without changing the application. */
 	List<Finding> check(ApplicationView application);
 
+	/**
+	 * Return the class names of the beans that must exist before this check can run ahead
+	 * of the singletons.
+	 */
+	default List<String> requiredBeans() {
+		return List.of();
+	}
+
 }

@@ -23,11 +23,6 @@ public final class StartupCheckRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(StartupCheckRunner.class);
 
-	/** The beans that determine the JSON of HTTP, with which payloads are compared. */
-	private static final List<String> JSON_BEANS = List.of("tools.jackson.databind.JacksonModule",
-			"tools.jackson.databind.json.JsonMapper", "org.springframework.http.codec.ServerCodecConfigurer",
-			"org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter");
-
 	private final ApplicationView application;
 
 	private final StartupWarnings warnings;
@@ -69,7 +64,7 @@ public final class StartupCheckRunner {
 
 	private void checkClientsEarly() {
 		try {
-			JSON_BEANS.forEach(this::createBeans);
+			this.clientChecks.forEach((check) -> check.requiredBeans().forEach(this::createBeans));
 		}
 		catch (BeanCreationException ex) {
 			// The checks need one of these beans, which needs the calling bean

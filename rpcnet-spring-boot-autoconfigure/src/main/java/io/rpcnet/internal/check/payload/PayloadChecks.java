@@ -95,6 +95,13 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 		return checkWaiting();
 	}
 
+	/** The beans that determine the JSON of HTTP, with which payloads are compared. */
+	@Override
+	public List<String> requiredBeans() {
+		return List.of(JacksonModule.class.getName(), JsonMapper.class.getName(), ConverterMappers.WEBFLUX,
+				ConverterMappers.MVC);
+	}
+
 	private void checkLate() {
 		try {
 			this.late.accept(checkWaiting());
@@ -182,15 +189,14 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 	private Mappers mappers() {
 		Mappers known = this.mappers;
 		if (known == null) {
-			known = new Mappers(has(JsonMapper.class.getName(), JacksonModule.class.getName(), ConverterMappers.MVC,
-					ConverterMappers.WEBFLUX), has(JACKSON_2));
+			known = new Mappers(has(requiredBeans()), has(List.of(JACKSON_2)));
 			this.mappers = known;
 		}
 		return known;
 	}
 
-	private boolean has(String... types) {
-		return OptionalBeans.findName(this.beans, List.of(types)) != null;
+	private boolean has(List<String> types) {
+		return OptionalBeans.findName(this.beans, types) != null;
 	}
 
 	/**
