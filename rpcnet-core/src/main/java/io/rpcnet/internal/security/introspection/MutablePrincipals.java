@@ -23,7 +23,10 @@ final class MutablePrincipals {
 
 	/** Return whether each call needs its own copy of a principal. */
 	static boolean needsCopy(Object principal) {
-		List<Field> fields = fields(principal);
+		return needsCopy(fields(principal));
+	}
+
+	private static boolean needsCopy(List<Field> fields) {
 		return fields.stream().anyMatch(MutablePrincipals::isMutable)
 				&& fields.stream().allMatch(Field::trySetAccessible);
 	}
@@ -31,12 +34,12 @@ final class MutablePrincipals {
 	/** Return a shallow copy of a principal if it needs one, or else the principal. */
 	@SuppressWarnings("unchecked")
 	static <T> T copy(T principal) {
-		if (!needsCopy(principal)) {
+		List<Field> fields = fields(principal);
+		if (!needsCopy(fields)) {
 			return principal;
 		}
 		T copy = (T) objenesis.newInstance(principal.getClass(), false);
-		for (Field field : fields(principal)) {
-			ReflectionUtils.makeAccessible(field);
+		for (Field field : fields) {
 			ReflectionUtils.setField(field, copy, ReflectionUtils.getField(field, principal));
 		}
 		return copy;
