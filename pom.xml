@@ -146,7 +146,7 @@
 	netty-tcnative (samples, tests)  BoringSSL, which users add for fast TLS
 	rsocket-transport-netty (tests)  a client whose transport is not ours
 	rsocket-test (tests)       what RSocket asks of every transport
-	resilience4j (guide)       the guide's circuit breaker, bulkhead and rate limit
+	resilience4j (guide, tests)  the guide's circuit breaker, bulkhead and rate limit, and the stack frames of a retry
 	secretsmanager, url-connection-client (guide)  certificates from AWS Secrets Manager
 	netty-pkitesting (tests)   certificate authorities made for one test
 	spring-boot-micrometer-tracing-opentelemetry, micrometer-tracing-bridge-otel, opentelemetry-sdk-testing (tests)

@@ -26,6 +26,16 @@ public record CallerDoubt(Reason reason, boolean token, boolean values) {
 	}
 
 	/**
+	 * Return this doubt, extended to what another one affects.
+	 * @param other the other doubt, or null
+	 * @return the doubt about both
+	 */
+	public CallerDoubt plus(@Nullable CallerDoubt other) {
+		return (other != null) ? new CallerDoubt(this.reason, this.token || other.token, this.values || other.values)
+				: this;
+	}
+
+	/**
 	 * Return the exception for an operation that needs the caller.
 	 * @param failure the start of the message, which says what has failed
 	 * @return the exception, whose message has the reason and the fix
@@ -48,7 +58,12 @@ public record CallerDoubt(Reason reason, boolean token, boolean values) {
 
 		/** A controller on WebFlux uses its thread, which does not have the request. */
 		REQUEST("the thread of a WebFlux controller does not have the user and the RpcCallLocal values of its request. "
-				+ "Return a Mono or Flux from the contract's method, or set 'spring.reactor.context-propagation=auto'."),
+				+ "Set 'spring.reactor.context-propagation=auto', or call a method that returns a Mono or Flux, "
+				+ "and let WebFlux subscribe to it, not a cache or toFuture()."),
+
+		/** Resilience4j repeats an attempt on its scheduler. */
+		RETRY("Resilience4j repeats it on a thread that has no caller, or that of another user who waits for the same "
+				+ "future. Call RpcContext.capture() before the retry. " + Reason.PASS),
 
 		/** The thread may have inherited its user from the thread that has created it. */
 		INHERITED("with MODE_INHERITABLETHREADLOCAL, a pooled thread keeps the user who has caused its creation. "

@@ -24,6 +24,9 @@ package io.rpcnet.client;
  * future, a fork-join task that runs while another waits, or an unconfined coroutine that
  * another one resumes. Spring's suspend controllers are unconfined, so call suspend
  * methods there</li>
+ * <li>a repeated attempt of a future that Resilience4j retries, unless its scheduler
+ * propagates context with Micrometer. Once such attempts have had a caller, those without
+ * one also fail</li>
  * <li>a task or a Reactor context to which Micrometer has copied the thread-locals of
  * such a callback</li>
  * </ul>

@@ -29,6 +29,8 @@ final class SharedResults {
 
 	private static final String KOTLIN = "kotlinx.coroutines.";
 
+	private static final String RETRY = "io.github.resilience4j.retry.";
+
 	private static final String SIGNALS = "on(Next|Error|Complete)";
 
 	private static final String ANY = ".*";
@@ -62,7 +64,9 @@ final class SharedResults {
 			new Rule(Role.OWNER, "io.rpcnet.internal.context.", "RequestCaller", "subscribe"),
 			new Rule(Role.SCOPE, "io.rpcnet.internal.context.", "CallerScope", "inside"),
 			new Rule(Role.OUTSIDE_SCOPE, "io.rpcnet.internal.context.", "CallerScope", "outside"),
-			new Rule(Role.TASK, "io.micrometer.context.", "ContextSnapshot", ANY),
+			new Rule(Role.ATTEMPT, RETRY, "Retry\\$AsyncRetryBlock", "run"),
+			new Rule(Role.RETRYING, RETRY, "Retry", ANY),
+			new Rule(Role.CHECKED_TASK, "io.micrometer.context.", "ContextSnapshot", ANY),
 			new Rule(Role.TASK, SPRING + "security.concurrent.", "DelegatingSecurityContext(Runn|Call)able", ANY),
 			new Rule(Role.REACTIVE_CONTROLLER, SPRING + "web.reactive.result.method.", "InvocableHandlerMethod", ANY));
 
@@ -92,6 +96,11 @@ final class SharedResults {
 	 * @return its depth from the bottom of the stack, {@link #OWNED} or {@link #UNOWNED}
 	 */
 	static int handOff() {
+		return search().handOff();
+	}
+
+	/** Search the stack up to a hand-off, or the code that has set up the thread. */
+	static Found search() {
 		return walker.walk((frames) -> find(frames.iterator()));
 	}
 
@@ -100,9 +109,10 @@ final class SharedResults {
 		return walker.walk((frames) -> frames.anyMatch((frame) -> roleOf(frame) == role));
 	}
 
-	private static int find(Iterator<StackWalker.StackFrame> frames) {
+	private static Found find(Iterator<StackWalker.StackFrame> frames) {
 		boolean inSink = false;
 		boolean inTask = false;
+		Attempt attempt = Attempt.NONE;
 		int scopesLeft = 0;
 		while (frames.hasNext()) {
 			StackWalker.StackFrame frame = frames.next();
@@ -111,17 +121,18 @@ final class SharedResults {
 				continue;
 			}
 			if (role == Role.HAND_OFF || (inSink && role != Role.SINK && role != Role.PRIVATE_SINK)) {
-				return depth(frames);
+				return new Found(depth(frames), attempt);
 			}
 			inSink = role == Role.SINK;
-			inTask |= role == Role.TASK;
+			inTask |= role == Role.TASK || role == Role.CHECKED_TASK;
+			attempt = attempt.calledBy(role);
 			scopesLeft += (role == Role.OUTSIDE_SCOPE) ? 1 : 0;
 			if (role == Role.OWNER || (role == Role.SCOPE && scopesLeft-- == 0)
 					|| (role == Role.REACTIVE_CONTROLLER && ReactorPropagation.isAutomatic())) {
-				return OWNED;
+				return new Found(OWNED, attempt);
 			}
 		}
-		return inTask ? OWNED : UNOWNED;
+		return new Found(inTask ? OWNED : UNOWNED, attempt);
 	}
 
 	// A sink also emits when it is asked to, so the code that asks counts as its caller
@@ -178,12 +189,54 @@ final class SharedResults {
 		 */
 		TASK,
 
+		/** A {@link #TASK} whose copy {@link BorrowedCallerAccessor} has checked. */
+		CHECKED_TASK,
+
+		/** Runs an attempt of a future that Resilience4j retries. */
+		ATTEMPT,
+
+		/** Starts the first {@link #ATTEMPT}. */
+		RETRYING,
+
 		/** Invokes a controller on WebFlux: an owner with automatic propagation. */
 		REACTIVE_CONTROLLER,
 
 		/** Means nothing. */
 		OTHER
 
+	}
+
+	/** Whether the code is an attempt of a future that Resilience4j retries. */
+	enum Attempt {
+
+		/** It is not. */
+		NONE,
+
+		/** It is, and the thread's caller is that of the first attempt. */
+		TRUSTED,
+
+		/**
+		 * It is a repeated attempt. The thread that has failed the previous future has
+		 * scheduled it, so the scheduler has copied the caller of that thread, or none.
+		 */
+		DETACHED;
+
+		private Attempt calledBy(Role role) {
+			if (role == Role.ATTEMPT) {
+				return DETACHED;
+			}
+			return (this == DETACHED && (role == Role.RETRYING || role == Role.CHECKED_TASK)) ? TRUSTED : this;
+		}
+
+	}
+
+	/**
+	 * The result of a search.
+	 *
+	 * @param handOff as {@link #handOff()} returns it
+	 * @param attempt what the frames before it show of a retry
+	 */
+	record Found(int handOff, Attempt attempt) {
 	}
 
 	private record Rule(Role role, Pattern type, @Nullable Pattern method) {

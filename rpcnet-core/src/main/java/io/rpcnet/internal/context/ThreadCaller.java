@@ -17,6 +17,7 @@ import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.ThreadCallers;
 import io.rpcnet.ThreadMark;
+import io.rpcnet.internal.context.SharedResults.Attempt;
 import io.rpcnet.internal.context.SharedResults.Role;
 
 /**
@@ -31,6 +32,9 @@ public final class ThreadCaller implements ThreadCallers {
 	/** What the requests on WebFlux have had so far, or null for nothing. */
 	private static volatile @Nullable CallerDoubt ofRequests;
 
+	/** What the attempts of retried futures have had so far, or null for nothing. */
+	private static volatile @Nullable CallerDoubt ofAttempts;
+
 	/** Record that an application relays tokens. */
 	public static void enableRelay() {
 		relaying = true;
@@ -41,12 +45,9 @@ public final class ThreadCaller implements ThreadCallers {
 	}
 
 	static void recordRequest(CallerSnapshot request) {
-		CallerDoubt known = ofRequests;
 		CallerDoubt found = request.doubt(Reason.REQUEST);
-		if (found != null && !found.equals(known)) {
-			ofRequests = (known != null)
-					? CallerDoubt.of(Reason.REQUEST, known.token() || found.token(), known.values() || found.values())
-					: found;
+		if (found != null && !found.equals(ofRequests)) {
+			ofRequests = found.plus(ofRequests);
 		}
 	}
 
@@ -86,6 +87,7 @@ public final class ThreadCaller implements ThreadCallers {
 		}
 		CallerDoubt doubt = ThreadMark.current().lost();
 		doubt = (doubt != null) ? doubt : (lost != null) ? lost : ofController(matters);
+		doubt = (doubt != null) ? doubt : ofAttempt(matters);
 		return (doubt != null && matters.test(doubt)) ? CallerSnapshot.unknown(doubt) : found;
 	}
 
@@ -106,16 +108,30 @@ public final class ThreadCaller implements ThreadCallers {
 						: null;
 	}
 
+	private static @Nullable CallerDoubt ofAttempt(Predicate<CallerDoubt> matters) {
+		CallerDoubt doubt = ofAttempts;
+		return (doubt != null && matters.test(doubt) && SharedResults.search().attempt() == Attempt.DETACHED) ? doubt
+				: null;
+	}
+
 	/**
 	 * Return why the running code may not belong to the caller of this thread, or null.
 	 */
 	static @Nullable Reason distrust(CallerSnapshot found) {
-		int handOff = SharedResults.handOff();
-		if (handOff > ThreadMark.current().handOff()) {
+		SharedResults.Found stack = SharedResults.search();
+		CallerSnapshot named = InternalRpcContext.caller(RpcContext.current());
+		CallerDoubt ofAttempt = (stack.attempt() != Attempt.NONE) ? found.doubt(Reason.RETRY) : null;
+		if (ofAttempt != null && (named == null || named.source() != Source.CAPTURED)) {
+			ofAttempts = ofAttempt.plus(ofAttempts);
+		}
+		if (stack.handOff() > ThreadMark.current().handOff()) {
 			return Reason.SHARED;
 		}
-		boolean inherited = handOff == SharedResults.UNOWNED && SecurityContexts.mayBeInherited(found.user())
-				&& InternalRpcContext.caller(RpcContext.current()) == null;
+		if (named == null && stack.attempt() == Attempt.DETACHED) {
+			return Reason.RETRY;
+		}
+		boolean inherited = named == null && stack.handOff() == SharedResults.UNOWNED
+				&& SecurityContexts.mayBeInherited(found.user());
 		return inherited ? Reason.INHERITED : BorrowedCallerAccessor.doubtAbout(found);
 	}
 

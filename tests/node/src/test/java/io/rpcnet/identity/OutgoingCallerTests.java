@@ -10,11 +10,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
+import io.github.resilience4j.retry.RetryConfig;
+import io.github.resilience4j.retry.RetryRegistry;
 import io.micrometer.context.ContextRegistry;
+import io.micrometer.context.ContextScheduledExecutorService;
+import io.micrometer.context.ContextSnapshotFactory;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.junit.jupiter.api.AfterAll;
@@ -47,10 +55,12 @@ import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.security.concurrent.DelegatingSecurityContextRunnable;
+import org.springframework.security.concurrent.DelegatingSecurityContextScheduledExecutorService;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.ReactiveSecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.util.Assert;
 import org.springframework.util.StringUtils;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Hooks;
@@ -331,6 +341,57 @@ class OutgoingCallerTests {
 		};
 		assertThat(List.of(as("ada", retried), as("bob", retried), retried.get())).containsExactly(ADA, BOB, NOBODY);
 		assertThat(intercepted).containsExactly(ADA, ADA, ADA, BOB, BOB, BOB, NOBODY, NOBODY, NOBODY);
+	}
+
+	@Test
+	void resilience4jDoesNotRepeatACallAsTheUserWhoHasFailedASharedFuture() {
+		CompletableFuture<String> shared = new CompletableFuture<>();
+		CompletableFuture<String> call = as("ada", () -> retry(DelegatingSecurityContextScheduledExecutorService::new,
+				(attempt) -> (attempt == 1) ? shared : app.accounts.future(null)));
+		as("bob", () -> shared.completeExceptionally(new IllegalStateException()));
+		assertFails(call, "Resilience4j repeats it", "RpcContext.capture()");
+		assertThat(intercepted).isEmpty();
+	}
+
+	@Test
+	void resilience4jDoesNotRepeatACallAnonymously() {
+		assertFails(as("ada", () -> retry(UnaryOperator.identity(), OutgoingCallerTests::callThatFailsOnce)),
+				"Resilience4j repeats it");
+		assertThat(intercepted).containsExactly(ADA);
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void resilience4jRepeatsACallWhoseCallerIsNamedOrPropagatedByMicrometer() {
+		RpcContext ada = as("ada", RpcContext::capture);
+		assertThat(as("bob", () -> retry(DelegatingSecurityContextScheduledExecutorService::new, (attempt) -> {
+			try (RpcContext.Scope scope = ada.makeCurrent()) {
+				return callThatFailsOnce(attempt);
+			}
+		}))).succeedsWithin(SOON).isEqualTo(ADA);
+		Supplier<String> propagated = () -> retry(
+				(plain) -> ContextScheduledExecutorService.wrap(plain, ContextSnapshotFactory.builder().build()),
+				OutgoingCallerTests::callThatFailsOnce)
+			.join();
+		assertThat(List.of(as("ada", propagated), propagated.get())).containsExactly(ADA, NOBODY);
+	}
+
+	private static CompletableFuture<String> callThatFailsOnce(int attempt) {
+		return app.accounts.future(null).thenApply((caller) -> {
+			Assert.state(attempt > 1, "Try again");
+			return caller;
+		});
+	}
+
+	private static CompletableFuture<String> retry(UnaryOperator<ScheduledExecutorService> propagation,
+			IntFunction<CompletableFuture<String>> attempt) {
+		ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor();
+		AtomicInteger attempts = new AtomicInteger();
+		return RetryRegistry.of(RetryConfig.custom().waitDuration(Duration.ofMillis(1)).build())
+			.retry("accounts")
+			.executeCompletionStage(propagation.apply(scheduler), () -> attempt.apply(attempts.incrementAndGet()))
+			.whenComplete((caller, failure) -> scheduler.shutdown())
+			.toCompletableFuture();
 	}
 
 	@Test
