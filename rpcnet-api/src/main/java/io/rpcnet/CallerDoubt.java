@@ -63,7 +63,8 @@ public record CallerDoubt(Reason reason, boolean token, boolean values) {
 
 		/** Resilience4j repeats an attempt on its scheduler. */
 		RETRY("Resilience4j repeats it on a thread that has no caller, or that of another user who waits for the same "
-				+ "future. Call RpcContext.capture() before the retry. " + Reason.PASS),
+				+ "future. Call RpcContext.capture() before the retry, and give a method with @Retry the result as a parameter. "
+				+ Reason.PASS),
 
 		/** The thread may have inherited its user from the thread that has created it. */
 		INHERITED("with MODE_INHERITABLETHREADLOCAL, a pooled thread keeps the user who has caused its creation. "

@@ -6,6 +6,7 @@ import io.micrometer.context.ThreadLocalAccessor;
 import org.jspecify.annotations.Nullable;
 import reactor.util.context.ContextView;
 
+import io.rpcnet.CallerDoubt;
 import io.rpcnet.CallerDoubt.Reason;
 import io.rpcnet.CallerSnapshot;
 import io.rpcnet.InternalRpcContext;
@@ -13,8 +14,9 @@ import io.rpcnet.RpcContext;
 
 /**
  * Marks the thread-locals that context propagation copies from a thread which may work
- * for another caller. The mark travels with them to a task or a Reactor context, where
- * the stack no longer shows the reason. Registered as a service.
+ * for another caller, or whose code has lost its caller. The mark travels with them to a
+ * task or a Reactor context, where the stack no longer shows the reason. Registered as a
+ * service.
  */
 public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object> {
 
@@ -25,12 +27,18 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 
 	private static final StackWalker walker = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-	private static final ThreadLocal<@Nullable Borrowed> marks = new ThreadLocal<>();
+	/** A {@link Borrowed}, or the {@link CallerDoubt} about a lost caller. */
+	private static final ThreadLocal<@Nullable Object> marks = new ThreadLocal<>();
 
 	/** Return why a caller of this thread was in doubt when it was copied, or null. */
 	static @Nullable Reason doubtAbout(CallerSnapshot found) {
-		Borrowed mark = marks.get();
-		return (mark != null && mark.covers(found, RpcContext.current())) ? mark.reason() : null;
+		return (marks.get() instanceof Borrowed mark && mark.covers(found, RpcContext.current())) ? mark.reason()
+				: null;
+	}
+
+	/** Return what the code had lost whose thread-locals this thread has, or null. */
+	static @Nullable CallerDoubt lost() {
+		return (marks.get() instanceof CallerDoubt lost) ? lost : null;
 	}
 
 	/** Like {@link #doubtAbout(CallerSnapshot)}, for a caller of a Reactor context. */
@@ -44,7 +52,7 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 	 * @return the scope, to be closed on the same thread; null if nothing has changed
 	 */
 	static RpcContext.@Nullable Scope clear() {
-		Borrowed before = marks.get();
+		Object before = marks.get();
 		marks.set(null);
 		return (before != null) ? () -> marks.set(before) : null;
 	}
@@ -60,14 +68,22 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 		if (!ThreadCaller.isTracked()) {
 			return null;
 		}
-		CallerSnapshot caller = walker.getCallerClass().getName().equals(COPYING) ? ThreadCaller.read() : null;
-		Reason reason = (caller != null && caller.doubt(Reason.SHARED) != null) ? ThreadCaller.distrust(caller) : null;
-		return (caller != null && reason != null) ? new Borrowed(caller, RpcContext.current(), reason) : marks.get();
+		Object mark = walker.getCallerClass().getName().equals(COPYING) ? markOfCopy() : null;
+		return (mark != null) ? mark : marks.get();
+	}
+
+	private static @Nullable Object markOfCopy() {
+		CallerSnapshot caller = ThreadCaller.read();
+		if (caller.doubt(Reason.SHARED) == null) {
+			return ThreadCaller.hasCaller(caller) ? null : ThreadCaller.lost((doubt) -> true);
+		}
+		Reason reason = ThreadCaller.distrust(caller);
+		return (reason != null) ? new Borrowed(caller, RpcContext.current(), reason) : null;
 	}
 
 	@Override
 	public void setValue(Object mark) {
-		marks.set((Borrowed) mark);
+		marks.set(mark);
 	}
 
 	@Override

@@ -81,14 +81,25 @@ public final class ThreadCaller implements ThreadCallers {
 	 */
 	static CallerSnapshot find(@Nullable CallerDoubt lost, Predicate<CallerDoubt> matters) {
 		CallerSnapshot found = read();
-		if (!found.isEmpty() || InternalRpcContext.caller(RpcContext.current()) != null) {
+		if (hasCaller(found)) {
 			CallerDoubt atStake = (found.doubt() != null) ? null : found.doubt(Reason.SHARED);
 			return (atStake != null && matters.test(atStake)) ? unless(distrust(found), found) : unlessLent(found);
 		}
-		CallerDoubt doubt = ThreadMark.current().lost();
+		CallerDoubt doubt = lost(matters);
 		doubt = (doubt != null) ? doubt : (lost != null) ? lost : ofController(matters);
-		doubt = (doubt != null) ? doubt : ofAttempt(matters);
 		return (doubt != null && matters.test(doubt)) ? CallerSnapshot.unknown(doubt) : found;
+	}
+
+	/** Return whether a result of {@link #read()} is a caller, even an anonymous one. */
+	static boolean hasCaller(CallerSnapshot found) {
+		return !found.isEmpty() || InternalRpcContext.caller(RpcContext.current()) != null;
+	}
+
+	/** Return what the code on a thread without a caller is known to lack, or null. */
+	static @Nullable CallerDoubt lost(Predicate<CallerDoubt> matters) {
+		CallerDoubt doubt = ThreadMark.current().lost();
+		doubt = (doubt != null) ? doubt : BorrowedCallerAccessor.lost();
+		return (doubt != null) ? doubt : ofAttempt(matters);
 	}
 
 	/**

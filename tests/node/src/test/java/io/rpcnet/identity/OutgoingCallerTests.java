@@ -361,6 +361,27 @@ class OutgoingCallerTests {
 	}
 
 	@Test
+	void resilience4jDoesNotRepeatARefusedCallAnonymously() {
+		CompletableFuture<String> shared = new CompletableFuture<>();
+		CompletableFuture<String> call = as("ada", () -> retry(OutgoingCallerTests::withMicrometer,
+				(attempt) -> (attempt == 1) ? shared : app.accounts.future(null)));
+		as("bob", () -> shared.completeExceptionally(new IllegalStateException()));
+		assertFails(call, "may work for another user");
+		assertThat(intercepted).isEmpty();
+	}
+
+	@Test
+	void taskOfCodeThatHasLostItsCallerIsNotAnonymous() {
+		Executor propagating = (task) -> new Thread(new ContextPropagatingTaskDecorator().decorate(task)).start();
+		assertFails(
+				as("ada",
+						() -> retry(UnaryOperator.identity(), (attempt) -> CompletableFuture
+							.supplyAsync(() -> callThatFailsOnce(attempt).join(), propagating))),
+				"Resilience4j repeats it");
+		assertThat(intercepted).containsExactly(ADA);
+	}
+
+	@Test
 	@SuppressWarnings("try")
 	void resilience4jRepeatsACallWhoseCallerIsNamedOrPropagatedByMicrometer() {
 		RpcContext ada = as("ada", RpcContext::capture);
@@ -369,11 +390,14 @@ class OutgoingCallerTests {
 				return callThatFailsOnce(attempt);
 			}
 		}))).succeedsWithin(SOON).isEqualTo(ADA);
-		Supplier<String> propagated = () -> retry(
-				(plain) -> ContextScheduledExecutorService.wrap(plain, ContextSnapshotFactory.builder().build()),
+		Supplier<String> propagated = () -> retry(OutgoingCallerTests::withMicrometer,
 				OutgoingCallerTests::callThatFailsOnce)
 			.join();
 		assertThat(List.of(as("ada", propagated), propagated.get())).containsExactly(ADA, NOBODY);
+	}
+
+	private static ScheduledExecutorService withMicrometer(ScheduledExecutorService plain) {
+		return ContextScheduledExecutorService.wrap(plain, ContextSnapshotFactory.builder().build());
 	}
 
 	private static CompletableFuture<String> callThatFailsOnce(int attempt) {
