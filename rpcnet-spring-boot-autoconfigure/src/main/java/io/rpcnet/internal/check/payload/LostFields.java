@@ -15,12 +15,14 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ReflectionUtils;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.introspect.AnnotatedField;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedMethod;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
@@ -57,6 +59,9 @@ final class LostFields {
 
 	/** The fields that the receiver does not set. */
 	private final Set<Field> unset = new LinkedHashSet<>();
+
+	/** The fields whose properties use other fields of the same name. */
+	private final Set<Field> confused = new LinkedHashSet<>();
 
 	private final ExposedFields exposure;
 
@@ -103,7 +108,12 @@ final class LostFields {
 
 	/** Record a property that is read, and return whether it is also written. */
 	private boolean match(SettableBeanProperty property, DeserializationConfig config) {
-		this.unset.remove(FieldNames.ofProperty(this.bean, property.getName()));
+		Field field = FieldNames.ofProperty(this.bean, property.getName());
+		this.unset.remove(field);
+		PropertyWriter writer = this.written.get(property.getName());
+		if (field != null && writer != null && isConfused(field, writer.getMember(), property.getMember())) {
+			this.confused.add(field);
+		}
 		List<String> names = Stream
 			.concat(Stream.of(property.getName()),
 					property.findAliases(config).stream().map(PropertyName::getSimpleName))
@@ -113,6 +123,23 @@ final class LostFields {
 			this.unwritten.put(property.getName(), property);
 		}
 		return matched;
+	}
+
+	// A setter of the subclass may pass its value on, and so may a constructor
+	private boolean isConfused(Field own, @Nullable AnnotatedMember accessor, @Nullable AnnotatedMember mutator) {
+		Field read = visibleTo(accessor, own);
+		if (!read.equals(own)) {
+			return Modifier.isPublic(own.getModifiers())
+					|| (mutator instanceof AnnotatedField && visibleTo(mutator, own).equals(own));
+		}
+		return !visibleTo(mutator, own).equals(own);
+	}
+
+	/** Return the field that a member means by the name of another one. */
+	private Field visibleTo(@Nullable AnnotatedMember member, Field own) {
+		Field found = (member != null && member.getDeclaringClass().isAssignableFrom(this.type))
+				? ReflectionUtils.findField(member.getDeclaringClass(), own.getName()) : null;
+		return (found != null && FieldNames.isContent(found)) ? found : own;
 	}
 
 	// Jackson reads a property whose type name is in another one, but does not list it
@@ -138,6 +165,10 @@ final class LostFields {
 		Losses unsent = new Losses(StartupWarning.WRITE_ONLY_PROPERTY, this.type);
 		this.unread.values().forEach((property) -> checkUnread(property, lost));
 		this.unwritten.values().forEach((property) -> checkUnwritten(property, lost, unsent));
+		this.confused.forEach((field) -> lost.add(field.getName(),
+				"%s shadows a field that the getter or setter uses. Remove or rename one of the fields"
+					.formatted(field.getDeclaringClass().getSimpleName()),
+				true));
 		if (!this.open) {
 			checkInaccessible(lost);
 		}

@@ -50,6 +50,58 @@ class ExposedFieldsTests {
 			.contains("'sent', because a subclass shadows the public field of Shadowed");
 	}
 
+	@ParameterizedTest
+	@ValueSource(classes = { OwnGetter.class, OwnPublicField.class })
+	void fieldThatTheInheritedAccessorsMissIsAnError(Class<?> type) {
+		assertThat(CheckedFormats.text(CheckedFormats.findings(type))).startsWith("ERROR")
+			.contains("shadows a field that the getter or setter uses");
+	}
+
+	@Test
+	void shadowingFieldWithItsOwnGetterAndSetterIsNoError() {
+		assertThat(CheckedFormats.text(CheckedFormats.findings(OwnAccessors.class))).doesNotContain("ERROR");
+	}
+
+	public static class Labelled {
+
+		private String label;
+
+		public String getLabel() {
+			return this.label;
+		}
+
+		public void setLabel(String label) {
+			this.label = label;
+		}
+
+	}
+
+	public static class OwnGetter extends Labelled {
+
+		String label;
+
+		@Override
+		public String getLabel() {
+			return this.label;
+		}
+
+	}
+
+	public static class OwnAccessors extends OwnGetter {
+
+		@Override
+		public void setLabel(String label) {
+			this.label = label;
+		}
+
+	}
+
+	public static class OwnPublicField extends Labelled {
+
+		public String label;
+
+	}
+
 	public static class Shadowed {
 
 		public String sent;
