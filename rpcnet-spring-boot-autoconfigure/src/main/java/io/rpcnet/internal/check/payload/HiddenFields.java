@@ -50,7 +50,7 @@ final class HiddenFields {
 
 	private static final String ENTITY_PROXY = "org.hibernate.proxy.HibernateProxy";
 
-	private static final String CHOICE = "Set 'rpcnet.serialization.apply-modules-and-views' to true to do the same in "
+	private static final String CHOICE = "Set 'rpcnet.serialization.apply-modules-and-views' to true to apply its module beans and views to "
 			+ "RPC calls, where a caller that saves what it has loaded then saves the hidden or masked values. "
 			+ "Set it to false if RPC callers may read and set all values";
 

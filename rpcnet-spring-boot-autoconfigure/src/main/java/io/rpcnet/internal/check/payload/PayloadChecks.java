@@ -172,7 +172,8 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 	}
 
 	private HiddenFields newHiddenFields(Payload any) {
-		ConverterMappers known = Objects.requireNonNullElseGet(this.converters, () -> ConverterMappers.of(this.beans));
+		ConverterMappers known = Objects.requireNonNullElseGet(this.converters,
+				() -> ConverterMappers.of(this.beans, any.mapper().get()));
 		this.converters = known;
 		return new HiddenFields(any, known);
 	}
