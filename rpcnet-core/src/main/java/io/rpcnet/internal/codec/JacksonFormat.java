@@ -49,7 +49,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 
 	ObjectWriter writer(JavaType type) {
 		ObjectWriter writer = guarded(this.mapper.writer()).withView(this.names.result() ? view(0) : null)
-			.withAttribute(OmittedValues.WRITTEN, !this.http && !this.names.isBuiltIn())
+			.withAttribute(OmittedValues.WRITTEN, (this.http || this.names.isBuiltIn()) ? null : this.mapper)
 			.withAttribute(FileTypes.BUDGET, this.application.maxFileBytes());
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
 		return DeclaredType.writer(

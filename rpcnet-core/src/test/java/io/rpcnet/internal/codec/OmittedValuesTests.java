@@ -1,22 +1,29 @@
 package io.rpcnet.internal.codec;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.netty.buffer.ByteBufUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.util.Assert;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueSerializer;
+import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.dataformat.cbor.CBORMapper;
 
@@ -53,6 +60,25 @@ class OmittedValuesTests {
 	void nullThatANewObjectHasStaysOmitted() {
 		assertThat(Format.CBOR.tree(Patch.class, new Patch())).hasToString("{}");
 		assertThat(Format.CBOR.tree(Tags.class, EMPTY).has("note")).isFalse();
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void objectArrivesEqualHoweverItIsCreated(Object sent) {
+		assertThat(Format.CBOR.roundTrip(sent.getClass(), sent)).usingRecursiveComparison().isEqualTo(sent);
+	}
+
+	static Stream<Object> objectArrivesEqualHoweverItIsCreated() {
+		Named unnamed = new Named("7");
+		unnamed.label = null;
+		return Stream.of(new Named(null), new Named("7"), unnamed, new Built(null, null), new Strict());
+	}
+
+	@Test
+	void senderDoesNotPassItsMutableValuesToAConstructor() {
+		Parent sent = new Parent(new ArrayList<>());
+		assertThat(Format.CBOR.tree(Parent.class, sent)).hasToString("{\"log\":[\"created\"],\"note\":null}");
+		assertThat(sent.log).containsExactly("created");
 	}
 
 	@Test
@@ -118,6 +144,103 @@ class OmittedValuesTests {
 
 		public void setCity(String city) {
 			this.city = Objects.requireNonNull(city);
+		}
+
+	}
+
+	@JsonInclude(Include.NON_NULL)
+	public static class Named {
+
+		public final String id;
+
+		public String label;
+
+		private String note;
+
+		Named() {
+			this(null);
+		}
+
+		@JsonCreator
+		Named(@JsonProperty("id") String id) {
+			this.id = id;
+			this.label = id;
+		}
+
+		public String getNote() {
+			return this.note;
+		}
+
+		public void setNote(String note) {
+			this.note = Objects.requireNonNull(note);
+		}
+
+	}
+
+	@JsonInclude(Include.NON_NULL)
+	@JsonDeserialize(builder = Built.Builder.class)
+	public static class Built {
+
+		public final String state;
+
+		public final String note;
+
+		Built(String state, String note) {
+			this.state = state;
+			this.note = note;
+		}
+
+		public static class Builder {
+
+			private String state = "new";
+
+			private String note;
+
+			public Builder withState(String state) {
+				this.state = state;
+				return this;
+			}
+
+			public Builder withNote(String note) {
+				this.note = Objects.requireNonNull(note);
+				return this;
+			}
+
+			public Built build() {
+				return new Built(this.state, this.note);
+			}
+
+		}
+
+	}
+
+	@JsonInclude(Include.NON_EMPTY)
+	public static class Strict {
+
+		private List<String> tags = List.of();
+
+		public List<String> getTags() {
+			return this.tags;
+		}
+
+		public void setTags(List<String> tags) {
+			Assert.notEmpty(tags, "No tags");
+			this.tags = tags;
+		}
+
+	}
+
+	@JsonInclude(Include.NON_NULL)
+	public static class Parent {
+
+		public final List<String> log;
+
+		public String note;
+
+		@JsonCreator
+		Parent(@JsonProperty("log") List<String> log) {
+			this.log = log;
+			log.add("created");
 		}
 
 	}

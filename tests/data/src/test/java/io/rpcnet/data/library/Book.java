@@ -3,6 +3,7 @@ package io.rpcnet.data.library;
 import java.util.ArrayList;
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonView;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
@@ -21,6 +22,8 @@ public class Book {
 
 	private String supplier = "secret";
 
+	private String state = "ordered";
+
 	@ElementCollection
 	private List<String> topics = new ArrayList<>(List.of("tea"));
 
@@ -30,6 +33,7 @@ public class Book {
 	Book(long id, String title) {
 		this.id = id;
 		this.title = title;
+		this.state = null;
 	}
 
 	public long getId() {
@@ -47,6 +51,11 @@ public class Book {
 
 	public String getSupplier() {
 		return this.supplier;
+	}
+
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	public String getState() {
+		return this.state;
 	}
 
 	public List<String> getTopics() {

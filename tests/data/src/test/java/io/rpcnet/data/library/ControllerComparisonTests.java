@@ -78,7 +78,7 @@ class ControllerComparisonTests {
 		JsonNode expected = json("/loan?id=1", "");
 		assertThat(expected.toString()).contains("Assam").doesNotContain("secret");
 		assertThat(json(RPC + "loan", "{'id':1}")).isEqualTo(expected);
-		assertThat(library.loan(1).book().getTitle()).isEqualTo("Assam");
+		assertThat(library.loan(1).book()).extracting(Book::getTitle, Book::getState).containsExactly("Assam", null);
 	}
 
 	@ParameterizedTest
@@ -192,7 +192,7 @@ class ControllerComparisonTests {
 		assertThat(output).doesNotContain("hides or replaces");
 		assertThatRuntimeException().isThrownBy(() -> nodes.start(LibraryApplication.class))
 			.withStackTraceContaining("the fields [supplier] of")
-			.withStackTraceContaining("summaries' include the fields [id, supplier, topics] of");
+			.withStackTraceContaining("summaries' include the fields [id, state, supplier, topics] of");
 		try (ConfigurableApplicationContext plain = nodes.start(LibraryApplication.class,
 				"--rpcnet.serialization.apply-modules-and-views=false",
 				"--rpcnet.server.handlers.open-entity-manager=false")) {
