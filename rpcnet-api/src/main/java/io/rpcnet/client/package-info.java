@@ -79,9 +79,9 @@
  * a second after such a node was connected, calls wait for nodes whose first connection
  * is still being opened.
  * <p>
- * In the {@code last-resort} readiness mode, an {@code ApplicationRunner} can therefore
- * call the services of its own application. In {@code strict} mode, such calls wait for a
- * ready node, or fail over to another region.
+ * In the default {@code strict} readiness mode, that applies only to the node's own
+ * calls, such as those of an {@code ApplicationRunner}. Other calls wait for a ready
+ * node, or fail over to another region.
  * <p>
  * If an unexecuted call would fail after all of its retries, it goes on to at most three
  * nodes of the same region that have not been ready yet. A one-way call does not, because

@@ -15,12 +15,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param streamDrainTimeout Time after which streams and channels are terminated when the
  * node drains or shuts down gracefully.
  * @param readinessMode Which calls the node gets while Spring Boot reports it as not
- * ready: 'last-resort' for those that no ready node can serve, 'strict' for none, or
- * 'off' for its full share.
+ * ready: 'strict' for only its own, 'last-resort' for those that no ready node can serve,
+ * or 'off' for its full share.
  * @since 0.1.0
  */
 @ConfigurationProperties("rpcnet.lifecycle")
 public record LifecycleProperties(@DefaultValue("20s") Duration drainTimeout,
-		@DefaultValue("5s") Duration streamDrainTimeout, @DefaultValue("last-resort") ReadinessMode readinessMode) {
+		@DefaultValue("5s") Duration streamDrainTimeout, @DefaultValue("strict") ReadinessMode readinessMode) {
 
 }

@@ -49,7 +49,7 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 	 * Create the connections of typed clients.
 	 * @param gossip whether the nodes are the members of this node's cluster
 	 * @param attached the attached workers, missing unless this node is a director
-	 * @param notices announces the readiness of a director
+	 * @param notices announces the readiness of this node
 	 * @param reachability records the connections to members, missing outside of a
 	 * cluster
 	 */
@@ -70,8 +70,12 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 		NodeIdentities identities = new NodeIdentities((name) -> workers != null && workers.grants().covers(name));
 		NodeConnections connections = create(nodes, shared, sockets, HostNameVerification.of(this.properties.ssl()),
 				workers, new SelectionRules(this.runtime.balancing(), identities, this.runtime.servers()));
-		if (workers != null) {
-			notices.ifAvailable((server) -> connections.reportTo(server.readiness()));
+		ServerNotices server = notices.getIfAvailable();
+		if (server != null) {
+			connections.setOwn(server.readiness());
+			if (workers != null) {
+				connections.reportTo(server.readiness());
+			}
 		}
 		if (gossip) {
 			// Nodes from other sources do not have the ids of members

@@ -562,9 +562,8 @@ public final class LoadBalancingSelector implements NodeSelector {
 		}
 		NoNodeDiagnosis diagnosis = new NoNodeDiagnosis(this.contract, waited, tags,
 				explain(this.candidates.obstacle(ofNodes(tags))));
-		List<Node> refusing = this.candidates.tagged(ofNodes(tags))
+		List<NodeConnection> refusing = this.candidates.tagged(ofNodes(tags))
 			.filter((node) -> node.isUsable() && refuses(node))
-			.map(NodeConnection::node)
 			.toList();
 		if (!refusing.isEmpty()) {
 			return diagnosis.notReady(refusing);

@@ -17,6 +17,7 @@ import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
+import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.strategy.NodeIdentities;
 import io.rpcnet.internal.cluster.Joining;
 import io.rpcnet.internal.log.Printable;
@@ -61,11 +62,15 @@ record NoNodeDiagnosis(NodeContract contract, Duration waited, Map<String, Strin
 	}
 
 	/** Explain that the connected nodes accept no calls until they are ready. */
-	RpcException notReady(List<Node> nodes) {
-		List<String> labels = nodes.stream().map(Node::label).distinct().limit(MAX_SHOWN).toList();
+	RpcException notReady(List<NodeConnection> nodes) {
+		List<String> labels = nodes.stream().map((node) -> node.node().label()).distinct().limit(MAX_SHOWN).toList();
+		String reason = nodes.get(0).refusal();
 		return unavailable(("No node for '%s' within %d ms: the application is not ready on %s, where "
-				+ "'rpcnet.lifecycle.readiness-mode' is 'strict'.%s")
+				+ "'rpcnet.lifecycle.readiness-mode' is 'strict'.%s If it must get calls regardless, set that "
+				+ "property to 'last-resort' or 'off' there.%s")
 			.formatted(this.contract.name(), this.waited.toMillis(), Printable.text(String.join(", ", labels)),
+					reason.isEmpty() ? ""
+							: " On %s, %s.".formatted(Printable.text(labels.get(0)), Printable.text(reason)),
 					last()));
 	}
 

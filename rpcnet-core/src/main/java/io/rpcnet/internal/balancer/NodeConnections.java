@@ -33,6 +33,7 @@ import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.NodeReadiness;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * The connections of this application, one for each node, shared by all of its clients.
@@ -75,6 +76,8 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 	};
 
 	private volatile @Nullable ReadinessNotices director;
+
+	private volatile @Nullable ReadinessNotices own;
 
 	private volatile boolean suspended;
 
@@ -148,6 +151,13 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 	 */
 	public void onChange(Runnable changed) {
 		this.onChange = changed;
+	}
+
+	/**
+	 * Set the notices of this node, which gets its own calls even if it refuses others.
+	 */
+	public void setOwn(ReadinessNotices notices) {
+		this.own = notices;
 	}
 
 	/** Report the readiness of the best worker to the clients of this director. */
@@ -366,6 +376,12 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 		@Override
 		public void readinessChanged() {
 			NodeConnections.this.selectors.forEach(LoadBalancingSelector::regroup);
+		}
+
+		@Override
+		public boolean isOwn(ServerInstance server) {
+			ReadinessNotices own = NodeConnections.this.own;
+			return own != null && own.isOwn(server);
 		}
 
 		@Override

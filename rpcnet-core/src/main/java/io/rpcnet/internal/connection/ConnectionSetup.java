@@ -36,6 +36,7 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 	<T extends Closeable> Mono<T> bind(ServerTransport<T> transport) {
 		// For each start, so that processes that are restored from one checkpoint differ
 		ServerInstance instance = ServerInstance.random();
+		this.readiness.setInstance(instance);
 		return RSocketServer.create((setup, client) -> accept(setup, instance))
 			.fragment(this.limits.frames().fragmentSize())
 			.maxInboundPayloadSize(this.limits.frames().maxReassembled())

@@ -34,12 +34,15 @@ public final class NoticeReader implements RSocket {
 
 	private final AtomicReference<NodeReadiness> readiness;
 
+	private final AtomicReference<String> refusal;
+
 	private final Sinks.Many<NodeReadiness> readinessChanges;
 
 	private volatile @Nullable ServerInstance instance;
 
 	NoticeReader() {
 		this.readiness = new AtomicReference<>(NodeReadiness.READY);
+		this.refusal = new AtomicReference<>("");
 		this.readinessChanges = Sinks.many().replay().latest();
 	}
 
@@ -48,6 +51,7 @@ public final class NoticeReader implements RSocket {
 	 */
 	NoticeReader(NoticeReader other) {
 		this.readiness = other.readiness;
+		this.refusal = other.refusal;
 		this.readinessChanges = other.readinessChanges;
 	}
 
@@ -80,6 +84,9 @@ public final class NoticeReader implements RSocket {
 			this.directors.tryEmitNext(announced);
 		}
 		NodeReadiness state = NodeReadiness.decode(payload.metadata());
+		if (state == NodeReadiness.REFUSING) {
+			this.refusal.set(NodeReadiness.decodeReason(payload.metadata()));
+		}
 		if (state != null && this.readiness.getAndSet(state) != state) {
 			this.readinessChanges.tryEmitNext(state);
 		}
@@ -130,6 +137,11 @@ public final class NoticeReader implements RSocket {
 	/** Return how ready the server is. A server that sends no notice is ready. */
 	public NodeReadiness readiness() {
 		return Objects.requireNonNull(this.readiness.get());
+	}
+
+	/** Return why the server last refused calls. Empty if it has given no reason. */
+	public String refusal() {
+		return Objects.requireNonNull(this.refusal.get());
 	}
 
 	/**

@@ -136,11 +136,6 @@ public final class ClusterReadiness implements SmartLifecycle, AutoCloseable {
 		return (watched != null) ? watched.minority() : null;
 	}
 
-	/** Return whether other nodes can make this node unready. */
-	public boolean dependsOnOtherNodes() {
-		return this.minWorkers > 0 || !this.required.isEmpty() || this.majorityRequired;
-	}
-
 	@Override
 	public void close() {
 		Majority watched = this.majority;

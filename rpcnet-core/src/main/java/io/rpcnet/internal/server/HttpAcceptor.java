@@ -104,7 +104,7 @@ public final class HttpAcceptor {
 
 	private RSocket limited(SocketAddress peer, CallOrigin origin) {
 		RpcResponder responder = responder(peer, origin);
-		return new LimitedRSocket(responder, this.limits.own(), this.limits.shared(), this.calls, responder);
+		return new LimitedRSocket(responder, this.limits, this.calls, responder);
 	}
 
 	// A responder that serves one call needs no event loop to confine its state, but its

@@ -24,6 +24,7 @@ import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.internal.wire.MetadataEntry;
+import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -49,7 +50,7 @@ public record RpcConnectionAcceptor(ServerRuntime runtime,
 			return Mono.error(rejected("Only directors accept attached workers: see 'rpcnet.director.attach'."));
 		}
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
-		RequestLimits.Connection connection = this.limits.connect();
+		RequestLimits.Connection connection = this.limits.connect(NodeReadiness.isRequested(setup.sliceMetadata()));
 		Callers.Connection caller = caller(setup, peer);
 		RpcResponder responder = new RpcResponder(this.runtime, peer.named((caller != null) ? caller.name() : null),
 				mimeType, token(setup), CallOrigin.RSOCKET, caller, connection);

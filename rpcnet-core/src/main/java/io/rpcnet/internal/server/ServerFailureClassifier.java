@@ -71,7 +71,7 @@ final class ServerFailureClassifier {
 		if (status == RpcStatus.RESOURCE_EXHAUSTED) {
 			return new CallFailure(status, Reason.LIMIT, limit(cause), null);
 		}
-		// Otherwise, the node drains, and another one takes the call
+		// Otherwise, the node drains or is not ready, and another one takes the call
 		return (status != RpcStatus.UNIMPLEMENTED) ? null : new CallFailure(status, Reason.UNKNOWN_METHOD, "", cause);
 	}
 

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.wire;
 
+import java.nio.charset.StandardCharsets;
+
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
@@ -28,7 +30,10 @@ public enum NodeReadiness {
 	/** The server is a director without a worker that accepts calls. */
 	NO_WORKER(2),
 
-	/** The application is not ready, and must get no calls. */
+	/**
+	 * The application is not ready, and must get no calls. The reason may follow the
+	 * rank, in UTF-8.
+	 */
 	REFUSING(3);
 
 	private static final String MIME_TYPE = "message/x.rpcnet.readiness.v0";
@@ -37,6 +42,8 @@ public enum NodeReadiness {
 	 * The second byte of a notice of {@link #STARTING}.
 	 */
 	private static final int STARTING_MARK = 1;
+
+	private static final int MAX_REASON_BYTES = 512;
 
 	private final int rank;
 
@@ -63,10 +70,24 @@ public enum NodeReadiness {
 		return MetadataEntry.find(setup, MIME_TYPE) != null;
 	}
 
-	public ByteBuf encode() {
-		boolean starting = this == STARTING;
-		ByteBuf notice = MetadataEntry.writeHeader(Unpooled.buffer(), MIME_TYPE, starting ? 2 : 1).writeByte(this.rank);
-		return starting ? notice.writeByte(STARTING_MARK) : notice;
+	/**
+	 * Create a notice.
+	 * @param reason why the application is not ready, which only {@link #REFUSING} sends
+	 */
+	public ByteBuf encode(String reason) {
+		byte[] more = (this == STARTING) ? new byte[] { STARTING_MARK }
+				: ((this == REFUSING) ? reason : "").getBytes(StandardCharsets.UTF_8);
+		int length = Math.min(more.length, MAX_REASON_BYTES);
+		return MetadataEntry.writeHeader(Unpooled.buffer(), MIME_TYPE, 1 + length)
+			.writeByte(this.rank)
+			.writeBytes(more, 0, length);
+	}
+
+	/** Read the reason from a notice of {@link #REFUSING}. Empty if it has none. */
+	public static String decodeReason(ByteBuf pushed) {
+		ByteBuf content = MetadataEntry.find(pushed, MIME_TYPE);
+		return (content != null && content.readableBytes() > 1) ? content.toString(content.readerIndex() + 1,
+				Math.min(content.readableBytes() - 1, MAX_REASON_BYTES), StandardCharsets.UTF_8) : "";
 	}
 
 	/**

@@ -23,6 +23,9 @@ public final class NotExecutedException extends RpcException {
 	 */
 	static final String NO_MEMORY = "rpcnet/no_memory";
 
+	/** The type of the failure with which a node that is not ready rejects a call. */
+	public static final String NOT_READY = "rpcnet/not_ready";
+
 	/**
 	 * Create the failure of a call that was rejected or not sent.
 	 * @param message what happened, and what to do
@@ -58,6 +61,19 @@ public final class NotExecutedException extends RpcException {
 	public static NotExecutedException atCapacity(String message, String property) {
 		return new NotExecutedException(new LimitException(property),
 				message + ", the limit set by '" + property + "': try again later, or on another node.");
+	}
+
+	/**
+	 * Create the response to a call that arrives while this node is not ready.
+	 * @param reason why it is not ready, as a clause
+	 * @return the failure
+	 */
+	public static NotExecutedException notReady(String reason) {
+		return new NotExecutedException(RpcStatus.UNAVAILABLE,
+				("The node is not ready because %s. Its "
+						+ "'rpcnet.lifecycle.readiness-mode' is 'strict': try again later, or on another node.")
+					.formatted(reason),
+				NOT_READY, null);
 	}
 
 	/**

@@ -26,16 +26,24 @@ class NodeReadinessTests {
 	@ParameterizedTest
 	@CsvSource({ "READY, 00", "STARTING, 0101", "NOT_READY, 01", "NO_WORKER, 02", "REFUSING, 03" })
 	void noticeBeginsWithTheByteThatEarlierVersionsRead(NodeReadiness state, String content) {
-		assertThat(ByteBufUtil.hexDump(MetadataEntry.find(state.encode(), "message/x.rpcnet.readiness.v0")))
+		assertThat(ByteBufUtil.hexDump(MetadataEntry.find(state.encode(""), "message/x.rpcnet.readiness.v0")))
 			.isEqualTo(content);
-		assertThat(NodeReadiness.decode(state.encode())).isEqualTo(state);
+		assertThat(NodeReadiness.decode(state.encode(""))).isEqualTo(state);
+	}
+
+	@Test
+	void refusalCarriesAReasonOfLimitedLength() {
+		ByteBuf notice = NodeReadiness.REFUSING.encode("x".repeat(100_000));
+		assertThat(NodeReadiness.decode(notice)).isEqualTo(NodeReadiness.REFUSING);
+		assertThat(NodeReadiness.decodeReason(notice)).isEqualTo("x".repeat(512));
+		assertThat(NodeReadiness.decodeReason(NodeReadiness.REFUSING.encode(""))).isEmpty();
 	}
 
 	@Test
 	void truncatedNoticeIsIgnoredWhateverItContains() {
 		Random random = new Random(93);
 		for (int i = 0; i < 10_000; i++) {
-			ByteBuf notice = NodeReadiness.REFUSING.encode();
+			ByteBuf notice = NodeReadiness.REFUSING.encode("");
 			notice.setByte(random.nextInt(notice.writerIndex()), random.nextInt(256));
 			assertThat(NodeReadiness.decode(notice.writerIndex(random.nextInt(notice.writerIndex())))).isNull();
 		}

@@ -16,6 +16,7 @@ import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.web.HttpFailures;
+import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.RemoteMessages;
 import io.rpcnet.internal.wire.WireErrors;
 
@@ -30,6 +31,9 @@ public final class Problems {
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
 	private static final String MESSAGE = "An HTTP call to {}: {}";
+
+	private static final String NOT_READY_REASONS = "a runner has not returned, the application has published "
+			+ "REFUSING_TRAFFIC, or a health indicator fails";
 
 	private final WarningThrottle overload = new WarningThrottle(logger);
 
@@ -66,6 +70,10 @@ public final class Problems {
 		}
 		else {
 			log(failure, status, target);
+			if (NotExecutedException.NOT_READY.equals(failure.type())) {
+				// Only the log names beans and indicators, as the caller may be anonymous
+				problem.put("detail", NotExecutedException.notReady(NOT_READY_REASONS).getMessage());
+			}
 		}
 		problem.put("requestId", failure.requestId()).put("retryable", isRetryable(failure));
 		return problem.toString().getBytes(StandardCharsets.UTF_8);

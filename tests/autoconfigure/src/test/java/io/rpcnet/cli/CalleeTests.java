@@ -85,8 +85,9 @@ class CalleeTests {
 		east = start(Director.class, "east", "--rpcnet.node.role=director", forward, overflow,
 				"--rpcnet.director.regions[0].name=west", "--rpcnet.director.regions[0].directors=" + address(west));
 		relay.leadTo(east.getBean(RpcServer.class).address().getPort());
-		first = start(Worker.class, "worker-1", NodesExtension.seed(west));
-		second = start(Worker.class, "worker-2", NodesExtension.seed(west), "--rpcnet.lifecycle.readiness-mode=strict");
+		first = start(Worker.class, "worker-1", NodesExtension.seed(west),
+				"--rpcnet.lifecycle.readiness-mode=last-resort");
+		second = start(Worker.class, "worker-2", NodesExtension.seed(west));
 		attached = nodes.start(Worker.class, nodes.certificate(certificates, certificates.named("shop.example.org")),
 				"--rpcnet.node.label=shop", "--rpcnet.node.role=worker", "--rpcnet.node.attach-to=" + address(west));
 		Awaitility.await()
@@ -141,6 +142,9 @@ class CalleeTests {
 		assertThat(CommandRun.of(line("call cli.Place.name", second)).err()).contains("is not ready");
 		assertThat(CommandRun.of(line("call cli.Place.name --node=worker-2", second)).out()).contains("worker-2");
 		assertThat(CommandRun.of(line("check", second)).out()).contains("worker-2 is not ready");
+		assertThat(CommandRun.of(line("why", second)).out()).containsIgnoringWhitespaces(
+				"worker-2 is not ready because the application has published REFUSING_TRAFFIC",
+				"'rpcnet.lifecycle.readiness-mode'");
 	}
 
 	@Test

@@ -61,8 +61,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 class ChildContextTests {
 
 	@RegisterExtension
-	private final NodesExtension nodes = NodesExtension.withGossip()
-		.properties("rpcnet.lifecycle.readiness-mode=strict", "rpcnet.client.timeout=30s");
+	private final NodesExtension nodes = NodesExtension.withGossip().properties("rpcnet.client.timeout=30s");
 
 	@Test
 	void nodeGetsCallsWhileAndAfterItHasAChild() {
@@ -84,7 +83,7 @@ class ChildContextTests {
 
 	@Test
 	@Tag("slow")
-	void parentWithoutSpringApplicationBecomesReadyWithItsChild() {
+	void parentWithoutSpringApplicationIsReadyWithItsChild() {
 		new ApplicationContextRunner().withUserConfiguration(Shop.class)
 			.withPropertyValues("rpcnet.server.address=127.0.0.1", "rpcnet.server.port=0",
 					"rpcnet.server.ssl.enabled=false", "rpcnet.cluster.enabled=false")

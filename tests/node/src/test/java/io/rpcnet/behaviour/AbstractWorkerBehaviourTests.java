@@ -248,13 +248,23 @@ public abstract class AbstractWorkerBehaviourTests {
 
 	@Test
 	void workerThatIsNotReadyGetsOnlyCallsThatNoOtherCanServe() throws IOException {
-		Worker cold = this.cluster.startWorker();
+		Worker cold = this.cluster.startWorker("--rpcnet.lifecycle.readiness-mode=last-resort");
 		Reports.Neighbour client = this.cluster.client(Reports.Neighbour.class);
 		cold.publish(ReadinessState.REFUSING_TRAFFIC);
 		assertOnlySharedWorkerGetsCalls();
 		if (!this.cluster.isHttp()) {
 			callAndHold(cold).assertExecutedExactlyOnce();
 		}
+		cold.publish(ReadinessState.ACCEPTING_TRAFFIC);
+		Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(client::name, cold.name()::equals);
+	}
+
+	@Test
+	void workerThatIsNotReadyGetsNoCallsByDefault() throws IOException {
+		Worker cold = this.cluster.startWorker();
+		Reports.Neighbour client = this.cluster.client(Reports.Neighbour.class);
+		cold.publish(ReadinessState.REFUSING_TRAFFIC);
+		assertOnlySharedWorkerGetsCalls();
 		cold.publish(ReadinessState.ACCEPTING_TRAFFIC);
 		Awaitility.await().atMost(SOON).pollInterval(Duration.ofMillis(1)).until(client::name, cold.name()::equals);
 	}

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ReadinessTests {
 
-	private static final String STRICT = "--rpcnet.lifecycle.readiness-mode=strict";
+	private static final String LAST_RESORT = "--rpcnet.lifecycle.readiness-mode=last-resort";
 
 	private static final String ONE_CALL = "--rpcnet.server.handlers.contracts.test-names.max-concurrent-requests=1";
 
@@ -68,14 +68,14 @@ class ReadinessTests {
 	@Test
 	void callThatWouldFailGoesToAStartingNodeButNotToOneThatHasWithdrawn() {
 		ConfigurableApplicationContext warm = server("warm", ONE_CALL);
-		ConfigurableApplicationContext withdrawn = refusing(server("withdrawn"));
+		ConfigurableApplicationContext withdrawn = refusing(server("withdrawn", LAST_RESORT));
 		startWithRunner((starting) -> {
 			ConfigurableApplicationContext caller = external("contracts.test-names.addresses", warm, withdrawn,
 					starting);
 			awaitConnections(caller, 3);
 			assertThat(occupy(caller, 2)).containsExactly("warm", "cold");
 			assertAtCapacity(caller);
-		}, ONE_CALL);
+		}, ONE_CALL, LAST_RESORT);
 	}
 
 	@Test
@@ -88,7 +88,7 @@ class ReadinessTests {
 					Stream.concat(warm.stream(), Stream.of(starting)).toArray(ConfigurableApplicationContext[]::new));
 			awaitConnections(caller, 5);
 			assertThat(called(caller)).containsOnly("cold");
-		});
+		}, LAST_RESORT);
 	}
 
 	@Test
@@ -102,7 +102,7 @@ class ReadinessTests {
 			assertThat(occupy(caller, 2)).containsExactly("warm", "cold");
 			refusing(starting);
 			await().untilAsserted(() -> assertAtCapacity(caller));
-		}, NodesExtension.seed(director));
+		}, NodesExtension.seed(director), LAST_RESORT);
 	}
 
 	@Test
@@ -112,8 +112,19 @@ class ReadinessTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void runnerReachesItsOwnNodeAmongOthersThatAreNotReady() {
+		ConfigurableApplicationContext other = refusing(server("other"));
+		startWithRunner((starting) -> {
+			Names names = starting.getBean(RpcClientFactory.class).create(Names.class);
+			await().until(() -> connections(starting).count() == 2);
+			assertThat(Stream.generate(names::name).limit(100)).containsOnly("cold");
+		}, NodesExtension.seed(other));
+	}
+
+	@Test
 	void strictNodeGetsOnlyBroadcastsAndCallsToBuiltInServices() {
-		ConfigurableApplicationContext strict = refusing(server("strict", STRICT));
+		ConfigurableApplicationContext strict = refusing(server("strict"));
 		ConfigurableApplicationContext caller = this.nodes.start(Names.Caller.class, NodesExtension.seed(strict),
 				"--rpcnet.node.role=client", "--rpcnet.client.wait-for-worker=10ms");
 		awaitConnections(caller, 1);
@@ -127,7 +138,7 @@ class ReadinessTests {
 	@Test
 	@Tag("slow")
 	void callToAFixedAddressWaitsUntilAStrictNodeIsReady() {
-		ConfigurableApplicationContext strict = refusing(server("strict", STRICT));
+		ConfigurableApplicationContext strict = refusing(server("strict"));
 		ConfigurableApplicationContext caller = external("contracts.test-names.addresses", strict);
 		awaitConnections(caller, 1);
 		CompletableFuture<String> call = caller.getBean(Names.class).nameLater().toFuture();

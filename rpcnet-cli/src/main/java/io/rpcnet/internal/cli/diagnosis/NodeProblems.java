@@ -213,9 +213,19 @@ final class NodeProblems {
 				.on(report.label);
 		}
 		else if (report.state.notReady()) {
-			add(Level.NOTE, Kind.NOT_READY, Runbook.NOT_READY, "%s is not ready, so callers avoid it", report.label)
+			String reason = report.state.whyNotReady();
+			boolean refusing = report.state.refusing();
+			add((refusing && !isReplaceable(report)) ? Level.WARNING : Level.NOTE, Kind.NOT_READY, Runbook.NOT_READY,
+					"%s is not ready%s, so %s", report.label, reason.isEmpty() ? "" : " because " + reason,
+					refusing ? "it gets no calls ('rpcnet.lifecycle.readiness-mode' is 'strict')" : "callers avoid it")
 				.on(report.label);
 		}
+	}
+
+	private boolean isReplaceable(Report node) {
+		return node.contracts.stream()
+			.allMatch((name) -> this.reports.stream()
+				.anyMatch((other) -> other.isUp() && !other.state.refusing() && other.contracts.contains(name)));
 	}
 
 	private void certificates() {

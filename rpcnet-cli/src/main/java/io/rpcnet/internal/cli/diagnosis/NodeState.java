@@ -11,18 +11,18 @@ import io.rpcnet.internal.cli.terminal.Times;
  * The state of a node, as its {@code NodeSummary} describes it. What a node does not
  * report is empty.
  */
-record NodeState(boolean present, boolean notReady, String drain, Duration drainTime, List<Expiring> expiring,
-		List<Obstacle> rejectedBundles, List<Obstacle> regions, List<Obstacle> unreachable, List<Failed> failed,
-		List<Crash> crashes, String notJoined, List<String> joinFailures, List<String> rejectedPeers,
-		List<String> suspected, String rejectedProperties) {
+record NodeState(boolean present, boolean notReady, boolean refusing, String whyNotReady, String drain,
+		Duration drainTime, List<Expiring> expiring, List<Obstacle> rejectedBundles, List<Obstacle> regions,
+		List<Obstacle> unreachable, List<Failed> failed, List<Crash> crashes, String notJoined,
+		List<String> joinFailures, List<String> rejectedPeers, List<String> suspected, String rejectedProperties) {
 
 	static NodeState read(Json view) {
 		Duration drainTime = view.has("drainSince")
 				? Duration.between(Times.read(view.at("drainSince")), Times.read(view.at("time"))) : Duration.ZERO;
-		return new NodeState(!view.isNull(), view.text("ready").equals("false"), view.text("drain"), drainTime,
-				Lists.read(view, "expiring", Expiring::read), obstacles(view.at("refused"), "bundle", "problem"),
-				obstacles(view.at("regions"), "name", "obstacle"), obstacles(view.at("unreachable"), "label", "reason"),
-				Lists.read(view, "failed", Failed::read),
+		return new NodeState(!view.isNull(), view.text("ready").equals("false"), view.at("refusing").isTrue(),
+				view.text("notReady"), view.text("drain"), drainTime, Lists.read(view, "expiring", Expiring::read),
+				obstacles(view.at("refused"), "bundle", "problem"), obstacles(view.at("regions"), "name", "obstacle"),
+				obstacles(view.at("unreachable"), "label", "reason"), Lists.read(view, "failed", Failed::read),
 				Lists.read(view, "crashes", (json) -> new Crash(json.text("id"), json.text("label"))),
 				view.text("notJoined"), Lists.read(view, "joinFailures", Json::text),
 				Lists.read(view, "rejectedPeers", Json::text), Lists.read(view, "suspected", Json::text),

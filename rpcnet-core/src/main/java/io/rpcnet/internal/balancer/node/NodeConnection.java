@@ -34,6 +34,7 @@ import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.ServerIdentity;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * The connection to one node. It is opened at once, and again whenever it is lost, until
@@ -210,6 +211,12 @@ public final class NodeConnection {
 		return this.readiness;
 	}
 
+	/** Return why the node refuses calls. Empty if it has given no reason. */
+	public String refusal() {
+		RSocket current = this.socket;
+		return (current != null) ? NoticeReader.of(current).refusal() : "";
+	}
+
 	/** Return whether the node accepts calls, but has not been ready yet. */
 	public boolean isStarting() {
 		return this.readiness == NodeReadiness.STARTING;
@@ -310,7 +317,7 @@ public final class NodeConnection {
 			.takeUntilOther(opened.onClose().onErrorComplete())
 			.subscribe((state) -> {
 				if (this.socket == opened) {
-					setReadiness(state);
+					setReadiness(opened, state);
 					this.listener.opened();
 					if (isYielding()) {
 						schedule(this.listener::changed, YIELDING);
@@ -319,7 +326,11 @@ public final class NodeConnection {
 			});
 	}
 
-	private void setReadiness(NodeReadiness state) {
+	private void setReadiness(RSocket opened, NodeReadiness reported) {
+		ServerIdentity server = RpcConnectionFactory.serverIdentity(opened);
+		// A runner may call the services of its own node
+		boolean own = reported == NodeReadiness.REFUSING && server != null && this.listener.isOwn(server.instance());
+		NodeReadiness state = own ? NodeReadiness.NOT_READY : reported;
 		if (state != this.readiness) {
 			if (state == NodeReadiness.READY) {
 				this.load.restartSlowStart();
@@ -334,7 +345,7 @@ public final class NodeConnection {
 		this.methods = new KnownMethods(opened, this.listener::changed);
 		this.serverNames = RpcConnectionFactory.serverNames(opened);
 		this.ipv6 = RpcConnectionFactory.isIpv6(opened);
-		setReadiness(NoticeReader.of(opened).readiness());
+		setReadiness(opened, NoticeReader.of(opened).readiness());
 	}
 
 	private Flux<Confirmation> identify(RSocket opened) {
@@ -615,6 +626,11 @@ public final class NodeConnection {
 		 * The readiness of a node differs from what it was, and calls must respect it.
 		 */
 		default void readinessChanged() {
+		}
+
+		/** Return whether a server is the listener of the calling node itself. */
+		default boolean isOwn(ServerInstance server) {
+			return false;
 		}
 
 		/** The director of the connection is known, or has announced a change. */

@@ -4,8 +4,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.wire.NodeReadiness;
+import io.rpcnet.internal.wire.ServerInstance;
 
 /**
  * Tells connected clients how ready this node is. A new client gets the state before its
@@ -19,11 +22,29 @@ public final class ReadinessNotices {
 
 	private volatile NodeReadiness application = NodeReadiness.READY;
 
+	private volatile String reason = "";
+
+	private volatile @Nullable ServerInstance instance;
+
 	/** On a director, the state of the best connected worker. */
 	private volatile NodeReadiness workers = NodeReadiness.READY;
 
-	/** Set the state of the application, which is ready by default. */
-	public void setApplication(NodeReadiness state) {
+	/** Set the instance of the listener that sends these notices. */
+	public void setInstance(ServerInstance instance) {
+		this.instance = instance;
+	}
+
+	/** Return whether a server that a client has reached is this node. */
+	public boolean isOwn(ServerInstance server) {
+		return server.equals(this.instance);
+	}
+
+	/**
+	 * Set the state of the application, which is ready by default.
+	 * @param reason why it is not ready, or null
+	 */
+	public void setApplication(NodeReadiness state, @Nullable String reason) {
+		this.reason = (reason != null) ? reason : "";
 		this.application = state;
 		this.clients.forEach(Client::updateSoon);
 	}
@@ -65,6 +86,8 @@ public final class ReadinessNotices {
 
 		private NodeReadiness sent = NodeReadiness.READY;
 
+		private String sentReason = "";
+
 		private Client(FrameConnection connection, boolean member) {
 			this.connection = connection;
 			this.member = member;
@@ -77,9 +100,11 @@ public final class ReadinessNotices {
 
 		private void update() {
 			NodeReadiness state = state(this.member);
-			if (state != this.sent) {
+			String reason = (state == NodeReadiness.REFUSING) ? ReadinessNotices.this.reason : "";
+			if (state != this.sent || !reason.equals(this.sentReason)) {
 				this.sent = state;
-				ControlFrames.push(this.connection, state.encode());
+				this.sentReason = reason;
+				ControlFrames.push(this.connection, state.encode(reason));
 			}
 		}
 

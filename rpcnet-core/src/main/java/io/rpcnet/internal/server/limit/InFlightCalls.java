@@ -9,6 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
+import org.jspecify.annotations.Nullable;
+
 import io.rpcnet.RpcException;
 
 /**
@@ -28,6 +30,8 @@ public final class InFlightCalls {
 	private volatile boolean draining;
 
 	private volatile boolean rejecting;
+
+	private volatile @Nullable String refusal;
 
 	/**
 	 * Return how many requests with at most one response are in flight, including those
@@ -106,6 +110,19 @@ public final class InFlightCalls {
 
 	boolean isRejecting() {
 		return this.rejecting;
+	}
+
+	/**
+	 * Set why the application must get no calls, or null if it may get them. Only clients
+	 * that do not follow readiness notices are rejected. The others send nothing but
+	 * broadcasts and the node's own calls.
+	 */
+	public void setRefusal(@Nullable String reason) {
+		this.refusal = reason;
+	}
+
+	@Nullable String refusal() {
+		return this.refusal;
 	}
 
 	/**

@@ -58,9 +58,14 @@ public final class RequestLimits {
 		return this.open.isDraining();
 	}
 
-	/** Create the limits of a new connection. */
+	/** Create the limits of a new connection whose client gets no readiness notices. */
 	public Connection connect() {
-		return new Connection(new Slots(this.maxPerConnection), this.concurrent, this.open);
+		return connect(false);
+	}
+
+	/** Create the limits of a new connection. */
+	public Connection connect(boolean followsReadiness) {
+		return new Connection(new Slots(this.maxPerConnection), this.concurrent, this.open, followsReadiness);
 	}
 
 	/**
@@ -68,8 +73,9 @@ public final class RequestLimits {
 	 *
 	 * @param own the slots of the connection
 	 * @param shared the slots of all connections
+	 * @param followsReadiness whether the client has asked for readiness notices
 	 */
-	public record Connection(Slots own, Slots shared, InFlightCalls open) {
+	public record Connection(Slots own, Slots shared, InFlightCalls open, boolean followsReadiness) {
 
 		/**
 		 * Wrap the responder of the connection, so that it gets only requests within the
@@ -77,7 +83,7 @@ public final class RequestLimits {
 		 * @param rejector creates the errors for all others
 		 */
 		public RSocket limit(RSocket responder, LimitedRSocket.Rejector rejector) {
-			return new LimitedRSocket(responder, this.own, this.shared, this.open.connect(), rejector);
+			return new LimitedRSocket(responder, this, this.open.connect(), rejector);
 		}
 
 		/**

@@ -71,7 +71,7 @@ class RankedNodesTests {
 
 	@BeforeEach
 	void connectToTheColdNode() {
-		this.cold.readiness().setApplication(NodeReadiness.NOT_READY);
+		this.cold.readiness().setApplication(NodeReadiness.NOT_READY, null);
 		FixedMembership membership = new JoiningMembership(this.joined);
 		membership.join(FixedMembership.node("ready", this.ready.address(), Map.of(), CONTRACT.name()));
 		membership.join(FixedMembership.node("cold", this.cold.address(), Map.of("gpu", "yes"), CONTRACT.name()));
@@ -132,7 +132,7 @@ class RankedNodesTests {
 
 	@Test
 	void startingNodeSharesCallsWithOneThatReportsOnlyThatItIsNotReady() {
-		this.ready.readiness().setApplication(NodeReadiness.STARTING);
+		this.ready.readiness().setApplication(NodeReadiness.STARTING, null);
 		connectToTheReadyNode();
 		assertThat(IntStream.range(0, 50).mapToObj((key) -> this.selector.pick(Map.of(), Set.of(), "key-" + key)))
 			.containsOnly(node("ready"), node("cold"));
@@ -176,7 +176,7 @@ class RankedNodesTests {
 	}
 
 	private void setCold(NodeReadiness state) {
-		this.cold.readiness().setApplication(state);
+		this.cold.readiness().setApplication(state, null);
 		await(() -> node("cold").readiness() == state);
 	}
 

@@ -22,7 +22,7 @@ final class OpenApiProblems {
 			    "type": { "type": "string", "description": "Identifies the error." },
 			    "title": { "type": "string", "description": "The name of the HTTP status." },
 			    "status": { "type": "integer", "format": "int32" },
-			    "detail": { "type": "string", "description": "The message. Only with a 4xx status." },
+			    "detail": { "type": "string", "description": "The message. Usually missing with a 5xx status." },
 			    "details": { "description": "The data of the error, depending on its type. Only with a 4xx status." },
 			    "requestId": { "type": "string", "description": "Identifies the call in logs." },
 			    "retryable": { "type": "boolean", "description": "Whether the call may be retried." }

@@ -146,9 +146,8 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 		Duration uptime = Duration.between(this.started, Instant.now()).truncatedTo(ChronoUnit.SECONDS);
 		Connections connections = new Connections((this.server != null) ? this.server.connections() : 0,
 				this.traffic.openConnections());
-		boolean refusing = !isReady() && this.readiness != null && this.readiness.isRefusing();
-		return new Overview(node(), state(), isReady(), refusing ? true : null, drainState(), drainSince(),
-				this.started, uptime, connections, this.traffic.inFlight());
+		return new Overview(node(), state(), isReady(), refusing(), drainState(), drainSince(), this.started, uptime,
+				connections, this.traffic.inFlight());
 	}
 
 	private Member node() {
@@ -189,6 +188,15 @@ public record NodeReport(Environment environment, Instant started, NodePropertie
 	// Without a server, the state affects no call
 	boolean isReady() {
 		return this.server == null || this.readiness == null || this.readiness.isReady();
+	}
+
+	/** Return true if the node gets no calls because it is not ready, or else null. */
+	@Nullable Boolean refusing() {
+		return (!isReady() && this.readiness != null && this.readiness.isRefusing()) ? true : null;
+	}
+
+	@Nullable String notReady() {
+		return (!isReady() && this.readiness != null) ? this.readiness.reason() : null;
 	}
 
 	RpcDrain.@Nullable State drainState() {

@@ -26,6 +26,8 @@ import io.rpcnet.lifecycle.RpcDrain;
  *
  * @param time when this was
  * @param ready whether callers treat the application as ready
+ * @param refusing true if the node gets no calls because it is not ready, or null
+ * @param notReady why the application is not ready, or null
  * @param drain whether the node drains
  * @param drainSince since when it does
  * @param received the calls to services of the node
@@ -48,19 +50,20 @@ import io.rpcnet.lifecycle.RpcDrain;
  * @param rejectedProperties why the last refresh was not applied, or null
  */
 @JsonInclude(JsonInclude.Include.NON_EMPTY)
-public record NodeSummary(Instant time, boolean ready, RpcDrain.@Nullable State drain, @Nullable Instant drainSince,
-		Received received, List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers,
-		List<Expiring> expiring, List<Rejected> refused, List<OtherRegions.Region> regions,
-		List<NodeViews.Unreachable> unreachable, List<Failed> failed, List<Crash> crashes, @Nullable String notJoined,
-		List<String> joinFailures, List<String> rejectedPeers, List<String> suspected, long attached,
-		RecentReport recent, @Nullable String rejectedProperties) {
+public record NodeSummary(Instant time, boolean ready, @Nullable Boolean refusing, @Nullable String notReady,
+		RpcDrain.@Nullable State drain, @Nullable Instant drainSince, Received received,
+		List<CountedCalls.MethodCalls> methods, List<Sent> sent, List<Callers.Caller> callers, List<Expiring> expiring,
+		List<Rejected> refused, List<OtherRegions.Region> regions, List<NodeViews.Unreachable> unreachable,
+		List<Failed> failed, List<Crash> crashes, @Nullable String notJoined, List<String> joinFailures,
+		List<String> rejectedPeers, List<String> suspected, long attached, RecentReport recent,
+		@Nullable String rejectedProperties) {
 
 	static NodeSummary of(NodeReport report, boolean detailed) {
 		CountedCalls.Calls calls = report.traffic().calls();
 		CertificateReport certificates = report.certificates();
 		ClusterReport cluster = report.cluster();
-		return new NodeSummary(calls.time(), report.isReady(), report.drainState(), report.drainSince(),
-				Received.of(calls.received()), calls.methods(),
+		return new NodeSummary(calls.time(), report.isReady(), report.refusing(), report.notReady(),
+				report.drainState(), report.drainSince(), Received.of(calls.received()), calls.methods(),
 				calls.sent()
 					.stream()
 					.filter((node) -> node.requests() > 0)

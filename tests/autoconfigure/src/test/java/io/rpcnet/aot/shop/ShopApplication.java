@@ -6,6 +6,7 @@ import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ComponentScan;
 import org.springframework.context.annotation.Configuration;
@@ -38,7 +39,9 @@ public class ShopApplication {
 	private static final String CLIENT = "rpcClient:io.rpcnet.aot.shop.Shop$";
 
 	public static void main(String[] arguments) {
-		SpringApplication.run(ShopApplication.class, arguments).close();
+		try (ConfigurableApplicationContext context = SpringApplication.run(ShopApplication.class, arguments)) {
+			callOverHttp(context.getEnvironment());
+		}
 	}
 
 	@Bean
@@ -48,9 +51,9 @@ public class ShopApplication {
 		return new StockService();
 	}
 
-	@Bean
-	CommandLineRunner callOverHttp(Environment environment) {
-		return (arguments) -> System.out.println("over HTTP: " + RestClient.create()
+	// Not in a runner, because the node rejects HTTP calls until it is ready
+	private static void callOverHttp(Environment environment) {
+		System.out.println("over HTTP: " + RestClient.create()
 			.post()
 			.uri("http://127.0.0.1:{port}/rpc/aot.Stock/v1/count", environment.getProperty("local.server.port"))
 			.header("Content-Type", "application/json")

@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -23,14 +24,15 @@ class ReleasedEndlessRunnerIT {
 	@TempDir
 	private Path directory;
 
-	@Test
-	void upgradedWorkersShareTheCallsWithThoseOfTheLastRelease() throws Exception {
+	@ParameterizedTest
+	@CsvSource({ "strict, 1", "last-resort, 2" })
+	void upgradedWorkersShareTheCallsOnlyAfterTheUpgradeStep(String mode, int streams) throws Exception {
 		try (TeamCluster cluster = new TeamCluster()) {
 			cluster.startEmpty(this.directory);
 			cluster.startWorkers(TeamCluster.OLD, TeamProgram.CONSUMER);
-			cluster.startWorkers(TeamCluster.NEW, TeamProgram.CONSUMER);
-			assertStreams(2, () -> cluster.callAsMember(TeamCluster.OLD, TeamProgram.ANY_WORKER));
-			assertStreams(2, () -> cluster.callAsMember(TeamCluster.NEW, TeamProgram.ANY_WORKER));
+			cluster.startWorkers(TeamCluster.NEW, TeamProgram.CONSUMER, "--rpcnet.lifecycle.readiness-mode=" + mode);
+			assertStreams(streams, () -> cluster.callAsMember(TeamCluster.OLD, TeamProgram.ANY_WORKER));
+			assertStreams(streams, () -> cluster.callAsMember(TeamCluster.NEW, TeamProgram.ANY_WORKER));
 		}
 	}
 

@@ -66,10 +66,10 @@ final class TeamCluster implements AutoCloseable {
 	}
 
 	/** Start a member and an attached worker in a mode of {@link TeamProgram}. */
-	void startWorkers(String version, String mode) throws Exception {
-		startWorker(version, "member", mode, this.membership);
-		startWorker(version, "attached", mode,
-				List.of("--rpcnet.node.attach-to=" + String.join(",", this.directors.values())));
+	void startWorkers(String version, String mode, String... properties) throws Exception {
+		startWorker(version, "member", mode, Stream.concat(this.membership.stream(), Stream.of(properties)).toList());
+		String attachTo = "--rpcnet.node.attach-to=" + String.join(",", this.directors.values());
+		startWorker(version, "attached", mode, Stream.concat(Stream.of(attachTo), Stream.of(properties)).toList());
 	}
 
 	String callThrough(String caller, String director) throws Exception {

@@ -1,6 +1,8 @@
 package io.rpcnet.internal.operations.lifecycle;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.function.BiConsumer;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -8,9 +10,10 @@ import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import reactor.core.publisher.Flux;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
-import io.rpcnet.internal.connection.control.ReadinessNotices;
+import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.lifecycle.ReadinessMode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,11 +26,14 @@ class ApplicationReadinessTests {
 
 	private static final String PROPERTY = "'rpcnet.lifecycle.readiness-mode'";
 
+	private static final BiConsumer<NodeReadiness, String> SERVER = (state, reason) -> {
+	};
+
 	private final VirtualTimeScheduler time = VirtualTimeScheduler.create();
 
 	@Test
 	void nodeWarnsOnceIfItIsNotReadyForAMinute(CapturedOutput output) {
-		start(ReadinessMode.LAST_RESORT, new ReadinessNotices());
+		start(ReadinessMode.LAST_RESORT, SERVER);
 		this.time.advanceTimeBy(Duration.ofSeconds(59));
 		assertThat(output).doesNotContain(PROPERTY);
 		this.time.advanceTimeBy(Duration.ofHours(1));
@@ -36,18 +42,19 @@ class ApplicationReadinessTests {
 
 	@Test
 	void nodeDoesNotWarnIfItIsReadyOrStoppedOrItsReadinessHasNoEffect(CapturedOutput output) {
-		start(ReadinessMode.STRICT, new ReadinessNotices())
+		start(ReadinessMode.STRICT, SERVER)
 			.onApplicationEvent(new AvailabilityChangeEvent<>(this, ReadinessState.ACCEPTING_TRAFFIC));
-		start(ReadinessMode.STRICT, new ReadinessNotices()).stop();
-		start(ReadinessMode.OFF, new ReadinessNotices());
+		start(ReadinessMode.STRICT, SERVER).stop();
+		start(ReadinessMode.OFF, SERVER);
 		start(ReadinessMode.STRICT, null);
 		this.time.advanceTimeBy(Duration.ofHours(1));
 		assertThat(output).doesNotContain(PROPERTY);
 	}
 
-	private ApplicationReadiness start(ReadinessMode mode, ReadinessNotices notices) {
-		ApplicationReadiness readiness = new ApplicationReadiness(mode, notices, () -> this.time, (event) -> false,
-				false);
+	private ApplicationReadiness start(ReadinessMode mode, BiConsumer<NodeReadiness, String> server) {
+		ApplicationReadiness readiness = new ApplicationReadiness(mode,
+				new ApplicationReadiness.Application(List.of(), (event) -> false, () -> Flux.just(List.of())), server,
+				() -> this.time);
 		readiness.start();
 		return readiness;
 	}

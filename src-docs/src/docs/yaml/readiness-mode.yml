@@ -1,0 +1,3 @@
+rpcnet:
+  lifecycle:
+    readiness-mode: last-resort

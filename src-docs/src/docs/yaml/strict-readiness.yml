@@ -1,3 +1,0 @@
-rpcnet:
-  lifecycle:
-    readiness-mode: strict
