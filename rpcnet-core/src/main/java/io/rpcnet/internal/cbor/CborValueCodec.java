@@ -50,9 +50,19 @@ public final class CborValueCodec implements ValueCodec {
 		}
 	}
 
+	/** Return the codec of the payloads that this one leaves to Jackson. */
+	public ValueCodec jackson() {
+		return this.jackson.get();
+	}
+
+	/** Return whether a payload is decoded without Jackson, unless it is unusual. */
+	public boolean readsItself(ByteBuf data) {
+		return CborInput.canRead(data);
+	}
+
 	@Override
 	public @Nullable Object decode(ByteBuf data) {
-		if (CborInput.canRead(data)) {
+		if (readsItself(data)) {
 			try {
 				CborInput in = new CborInput(data);
 				// An array of arguments is never null

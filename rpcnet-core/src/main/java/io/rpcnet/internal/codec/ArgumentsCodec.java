@@ -211,6 +211,13 @@ public final class ArgumentsCodec {
 		}
 	}
 
+	/** Return the codec whose types describe a payload, or null if it is not decoded. */
+	public @Nullable ValueCodec codecOf(ByteBuf data, ArgumentForm sent) {
+		// Telling an untagged list from an array of arguments would decode the payload
+		boolean alternative = this.declared != null && sent != ArgumentForm.UNKNOWN && hasOtherForm(data, sent);
+		return alternative ? this.other.get().orElse(this.declared) : this.declared;
+	}
+
 	// No error, because a side that declares bytes may encode or decode them itself
 	private void checkRawBytes(ArgumentForm sent) {
 		if (sent == (this.firstIsRaw ? ArgumentForm.VALUE : ArgumentForm.BYTES)

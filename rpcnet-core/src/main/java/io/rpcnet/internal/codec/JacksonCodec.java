@@ -2,6 +2,8 @@ package io.rpcnet.internal.codec;
 
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
@@ -33,6 +35,8 @@ abstract class JacksonCodec implements ValueCodec {
 
 	private final RenamedFields renamed;
 
+	private final Map<JavaType, HeapLayout> layouts = new ConcurrentHashMap<>();
+
 	/** Whether encoding may read files, and therefore block. */
 	final boolean readsFiles;
 
@@ -52,7 +56,7 @@ abstract class JacksonCodec implements ValueCodec {
 			return buffer;
 		}
 		catch (JacksonException ex) {
-			throw this.failures.unwritable(named(ex));
+			throw this.failures.unwritable(named(ex), !this.format.names().result());
 		}
 	}
 
@@ -93,6 +97,16 @@ abstract class JacksonCodec implements ValueCodec {
 	final ObjectReader reader(int index) {
 		return this.format.reader(this.types.get(index), index)
 			.withAttribute(UnknownFields.Listener.class, this.renamed);
+	}
+
+	/** Return the layout of a type that the payload contains. */
+	final HeapLayout layout(JavaType type) {
+		HeapLayout layout = this.layouts.get(type);
+		if (layout == null) {
+			layout = HeapLayout.of(type, this.format.mapper());
+			this.layouts.put(type, layout);
+		}
+		return layout;
 	}
 
 	private void recordUnknownConstant(Class<?> type) {

@@ -43,14 +43,19 @@ record JacksonFailures(String mimeType, String type) {
 				"The payload is empty, but a %s in %s was expected.".formatted(this.type, this.mimeType));
 	}
 
-	RpcException unwritable(JacksonException cause) {
+	/**
+	 * Return the failure of a value that cannot be encoded.
+	 * @param request whether the value is an argument or an item of the caller
+	 */
+	RpcException unwritable(JacksonException cause, boolean request) {
 		if (Causes.include(cause, FileTypes.TooLargeException.class)) {
 			return new UnwritableValueException(new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 					"The files in a value of type %s exceed the payload limit: send them as a stream of bytes, or raise 'rpcnet.server.max-payload-size' and 'rpcnet.client.max-payload-size' on both sides."
 						.formatted(this.type)));
 		}
 		if (isTooDeep(cause)) {
-			return new UnwritableValueException(tooDeep(RpcStatus.INTERNAL, cause));
+			return new UnwritableValueException(
+					tooDeep(request ? RpcStatus.INVALID_ARGUMENT : RpcStatus.INTERNAL, cause));
 		}
 		// Other messages, such as that of a getter, may quote the value
 		boolean quotesNothing = cause instanceof InvalidDefinitionException

@@ -1,11 +1,13 @@
 package io.rpcnet.internal.codec;
 
+import java.io.InputStream;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufInputStream;
 import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
@@ -43,6 +45,8 @@ import io.rpcnet.internal.contract.ContractMethod;
  */
 record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> check, PayloadNames names,
 		ApplicationJackson application, Supplier<ObjectMapper> informed, boolean http) {
+
+	private static final int MAX_COPIED_BYTES = 1024 * 1024;
 
 	private static final String MODULE_BEAN = "it is supported only by a Jackson module bean. Set "
 			+ "'rpcnet.serialization.apply-modules-and-views' to true, or add the module with an RpcMapperCustomizer";
@@ -102,12 +106,22 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	}
 
 	JsonParser parser(ByteBuf data) {
+		if (!data.hasArray() && data.readableBytes() > MAX_COPIED_BYTES) {
+			return streamParser(data);
+		}
 		this.check.accept(data);
 		if (data.hasArray()) {
 			return this.mapper.createParser(data.array(), data.arrayOffset() + data.readerIndex(),
 					data.readableBytes());
 		}
 		return this.mapper.createParser(ByteBufUtil.getBytes(data));
+	}
+
+	/** Return a parser that does not copy the payload. */
+	JsonParser streamParser(ByteBuf data) {
+		this.check.accept(data);
+		InputStream in = new ByteBufInputStream(data.duplicate());
+		return this.mapper.createParser(in);
 	}
 
 	/**

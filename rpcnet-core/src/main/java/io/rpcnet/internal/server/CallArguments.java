@@ -10,10 +10,14 @@ import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.server.limit.DecodedMemory;
+import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 import io.rpcnet.internal.wire.ArgumentForm;
+import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -42,7 +46,11 @@ final class CallArguments {
 		ContractMethod method = call.serviceMethod().contractMethod();
 		@Nullable Object[] arguments = new Object[method.javaMethod().getParameterCount()];
 		try {
+			Reservation memory = reserve(call, values);
 			call.codec().arguments().decode(values, call.argumentForm(), arguments);
+			if (memory != null) {
+				memory.decoded();
+			}
 		}
 		catch (RpcException ex) {
 			throw ServerFailures.logCodecFailure(call, ex);
@@ -59,6 +67,22 @@ final class CallArguments {
 					: null;
 		}
 		return arguments;
+	}
+
+	private static @Nullable Reservation reserve(ServerCall call, ByteBuf values) {
+		ValueCodec codec = call.codec().arguments().codecOf(values, call.argumentForm());
+		if (codec == null || !DecodedMemory.counts(codec, values)) {
+			return null;
+		}
+		Reservation memory = DecodedMemory.OF_PROCESS.tryReserve(codec, values);
+		if (memory == null) {
+			call.recordArgumentsRejected();
+			throw new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+					"The node has no memory left to decode the request: try again later, or on another node.",
+					NotExecutedException.NO_MEMORY, true, null, null);
+		}
+		call.holdArguments(memory);
+		return memory;
 	}
 
 	/**

@@ -167,6 +167,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 
 	private void finish(@Nullable Object result, @Nullable Throwable failure) {
 		this.thread = null;
+		this.call.releaseMemoryIfDone();
 		// beginWait() writes and reads in the opposite order
 		if (this.nested >= 0) {
 			endWaits(Integer.MAX_VALUE);

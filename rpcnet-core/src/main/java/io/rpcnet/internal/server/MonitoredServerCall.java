@@ -118,6 +118,11 @@ abstract class MonitoredServerCall extends AbstractMonitoredCall implements Inco
 		PROGRESS.compareAndSet(this, Progress.ACCEPTED, Progress.HANDLER_REJECTED);
 	}
 
+	/** Record that the handler will not run, although its task may have started. */
+	final void recordArgumentsRejected() {
+		this.progress = Progress.HANDLER_REJECTED;
+	}
+
 	/** Record that a task has started, which is the handler once that is invoked. */
 	final void recordTaskStarted() {
 		if (this.invoked) {

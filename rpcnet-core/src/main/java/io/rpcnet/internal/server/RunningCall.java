@@ -18,14 +18,16 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.server.QueuedCall.HandlerEnd;
+import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.HiddenQueues;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.wire.LimitException;
 
 /**
- * The part of a {@link ServerCall} that tracks the work of its handler: the slots that it
- * holds, its thread and its future. A superclass, so that a call stays one allocation.
+ * The part of a {@link ServerCall} that tracks the work of its handler: the slots and
+ * memory that it holds, its thread and its future. A superclass, so that a call stays one
+ * allocation.
  */
 abstract class RunningCall extends QueuedCall {
 
@@ -34,6 +36,9 @@ abstract class RunningCall extends QueuedCall {
 
 	private static final AtomicReferenceFieldUpdater<RunningCall, @Nullable Object> WORK = AtomicReferenceFieldUpdater
 		.newUpdater(RunningCall.class, Object.class, "work");
+
+	private static final AtomicReferenceFieldUpdater<RunningCall, @Nullable Reservation> ARGUMENT_MEMORY = AtomicReferenceFieldUpdater
+		.newUpdater(RunningCall.class, Reservation.class, "argumentMemory");
 
 	private final RequestLimits.Connection limits;
 
@@ -47,6 +52,12 @@ abstract class RunningCall extends QueuedCall {
 
 	/** The error that has broken the pipeline of a reactive handler. */
 	private volatile @Nullable Throwable fatal;
+
+	/** Null unless the arguments are large. */
+	private volatile @Nullable Reservation argumentMemory;
+
+	/** Null unless a large item of the caller's stream has been decoded. */
+	private volatile @Nullable Reservation itemMemory;
 
 	private UserCodeErrors.@Nullable Abortable response;
 
@@ -204,6 +215,41 @@ abstract class RunningCall extends QueuedCall {
 		HandlerLimit limit = (this.taken != null) ? TAKEN.getAndSet(this, null) : null;
 		if (limit != null) {
 			limit.giveBack();
+		}
+	}
+
+	/** Keep the memory of the arguments until {@link #releaseMemoryIfDone()}. */
+	final void holdArguments(Reservation memory) {
+		// An interceptor may invoke the handler more than once
+		release(ARGUMENT_MEMORY.getAndSet(this, memory));
+		releaseMemoryIfDone();
+	}
+
+	/** Keep the memory of an item until {@link #releaseItem()}, at most. */
+	final void holdItem(Reservation memory) {
+		this.itemMemory = memory;
+		releaseMemoryIfDone();
+	}
+
+	final void releaseItem() {
+		release(this.itemMemory);
+	}
+
+	/**
+	 * Release the memory of the request if the call has ended and no thread runs its
+	 * handler. Call after each of these changes.
+	 */
+	final void releaseMemoryIfDone() {
+		if ((this.argumentMemory != null || this.itemMemory != null) && hasEnded()
+				&& !(this.work instanceof HandlerTask task && task.thread() != null)) {
+			release(this.argumentMemory);
+			releaseItem();
+		}
+	}
+
+	private static void release(@Nullable Reservation memory) {
+		if (memory != null) {
+			memory.release();
 		}
 	}
 

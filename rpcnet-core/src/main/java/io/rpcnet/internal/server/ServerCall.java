@@ -273,6 +273,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	@Override
 	void onEnd(@Nullable RpcStatus failure, @Nullable Throwable cause, long nanos) {
 		giveBackSlot();
+		releaseMemoryIfDone();
 		leaveQueue(failure, cause, nanos);
 		if (this.context != null) {
 			InternalRpcContext.link(this.context, null);

@@ -1,31 +1,53 @@
 package io.rpcnet.internal.server;
 
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.netty.buffer.ByteBuf;
 import io.rsocket.Payload;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
+import reactor.core.publisher.Operators;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.CallFlux;
+import io.rpcnet.internal.server.limit.DecodedMemory;
+import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 
 /**
  * Decodes the items of the caller's stream. They arrive on the thread that reads frames,
- * so each signal enters the scope of the call.
+ * so each signal enters the scope of the call. A large item counts for the
+ * {@link DecodedMemory} until the handler has requested another one.
  */
 final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 
 	private final ValueCodec codec;
 
+	private final AtomicLong requested;
+
+	private long received;
+
 	ServerRequestFlux(ServerCall call, ValueCodec codec, Flux<Payload> payloads) {
-		super(call, ScopedFlux.of(call, payloads.onErrorMap(call::recordCallerFailure)));
+		this(call, codec, payloads, new AtomicLong());
+	}
+
+	private ServerRequestFlux(ServerCall call, ValueCodec codec, Flux<Payload> payloads, AtomicLong requested) {
+		super(call, ScopedFlux.of(call, payloads.onErrorMap(call::recordCallerFailure).doOnRequest((count) -> {
+			requested.accumulateAndGet(count, Operators::addCap);
+			call.releaseItem();
+		})));
 		this.codec = codec;
+		this.requested = requested;
 	}
 
 	@Override
 	protected Object item(Payload payload) {
 		try {
 			this.call.recordRequest(payload.data());
-			Object item = this.codec.decode(payload.data());
+			this.received++;
+			Object item = DecodedMemory.counts(this.codec, payload.data()) ? decodeLarge(payload.data())
+					: this.codec.decode(payload.data());
 			if (item == null) {
 				throw new RpcException(RpcStatus.INVALID_ARGUMENT, "An item of a stream cannot be null.");
 			}
@@ -36,6 +58,27 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 		}
 		finally {
 			payload.release();
+		}
+	}
+
+	private @Nullable Object decodeLarge(ByteBuf data) {
+		this.call.releaseItem();
+		Reservation memory = DecodedMemory.OF_PROCESS.tryReserve(this.codec, data);
+		if (memory == null) {
+			throw new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+					"The node has no memory left to decode an item: try again later, or on another node.",
+					RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, null);
+		}
+		try {
+			return this.codec.decode(data);
+		}
+		finally {
+			memory.decoded();
+			this.call.holdItem(memory);
+			// A request writes and releases in the opposite order
+			if (this.requested.get() > this.received) {
+				memory.release();
+			}
 		}
 	}
 

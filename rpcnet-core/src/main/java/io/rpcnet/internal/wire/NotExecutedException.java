@@ -21,7 +21,7 @@ public final class NotExecutedException extends RpcException {
 	 * The type of the failure with which a node rejects a large request, because payloads
 	 * take all memory that they may have.
 	 */
-	static final String NO_MEMORY = "rpcnet/no_memory";
+	public static final String NO_MEMORY = "rpcnet/no_memory";
 
 	/**
 	 * Create the failure of a call that was rejected or not sent.

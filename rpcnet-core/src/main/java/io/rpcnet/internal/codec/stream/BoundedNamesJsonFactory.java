@@ -1,5 +1,7 @@
 package io.rpcnet.internal.codec.stream;
 
+import java.io.InputStream;
+
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.json.JsonFactory;
@@ -32,6 +34,11 @@ public final class BoundedNamesJsonFactory extends JsonFactory {
 	@Override
 	public JsonParser createParser(ObjectReadContext context, byte[] data, int offset, int length) {
 		return names(length).createParser(context, data, offset, length);
+	}
+
+	@Override
+	public JsonParser createParser(ObjectReadContext context, InputStream in) {
+		return this.settings.build().createParser(context, in);
 	}
 
 	private JsonFactory names(int length) {

@@ -1,0 +1,122 @@
+package io.rpcnet.internal.server.limit;
+
+import java.util.concurrent.atomic.AtomicLong;
+
+import io.netty.buffer.ByteBuf;
+import org.jspecify.annotations.Nullable;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.codec.DecodedSize;
+
+/**
+ * The heap that the decoded requests of this process take together. Thread-safe.
+ * <p>
+ * Requests may take three eighths of the heap, so that one that needs a quarter fits even
+ * if its estimate is too high. Small requests may take another sixteenth, so that large
+ * ones cannot keep them out. While little is in use, a request reserves its worst case,
+ * which saves the time for an estimate.
+ */
+public final class DecodedMemory {
+
+	/** The memory of this process. */
+	public static final DecodedMemory OF_PROCESS = new DecodedMemory(Runtime.getRuntime().maxMemory());
+
+	/** Payloads up to this size are not counted. */
+	private static final int UNCOUNTED = 4 * 1024;
+
+	/** What one byte of a payload can become: a set with one element. */
+	private static final long WORST_GROWTH = 200;
+
+	/** A small request takes at most this part of the heap. */
+	private static final int SMALL_PART = 256;
+
+	private static final long MEGABYTE = 1024 * 1024;
+
+	private final long heap;
+
+	private final AtomicLong used = new AtomicLong();
+
+	DecodedMemory(long heap) {
+		this.heap = heap;
+	}
+
+	/** Return whether a payload needs a reservation. */
+	public static boolean counts(ValueCodec codec, ByteBuf data) {
+		return data.readableBytes() > UNCOUNTED && DecodedSize.supports(codec);
+	}
+
+	/**
+	 * Reserve the memory to decode a payload that {@link #counts}.
+	 * @return the reservation, or null if other requests leave too little
+	 * @throws RpcException if the payload can never fit
+	 */
+	public @Nullable Reservation tryReserve(ValueCodec codec, ByteBuf data) {
+		long sixteenth = this.heap / 16;
+		long worst = WORST_GROWTH * data.readableBytes();
+		Reservation unmeasured = tryReserve(worst, worst, sixteenth);
+		if (unmeasured != null) {
+			return unmeasured;
+		}
+		long limit = 6 * sixteenth;
+		DecodedSize size = DecodedSize.of(codec, data, limit);
+		// Decoding is brief, so it may take twice as much
+		long needed = Math.max(size.retained(), size.peak() / 2);
+		if (needed > limit) {
+			throw tooLarge();
+		}
+		return tryReserve(needed, size.retained(), (needed <= this.heap / SMALL_PART) ? limit + sixteenth : limit);
+	}
+
+	@Nullable Reservation tryReserve(long bytes, long retained, long limit) {
+		long before = this.used.getAndUpdate((now) -> (now + bytes <= limit) ? now + bytes : now);
+		return (before + bytes <= limit) ? new Reservation(bytes, retained) : null;
+	}
+
+	// By the name of the property, callers and gateways recognize an oversized request
+	private RpcException tooLarge() {
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+				("The payload is within 'rpcnet.server.max-payload-size', but its decoded form is too large for "
+						+ "the receiver's heap of %d MB: send less at a time, or raise -Xmx on the receiver.")
+					.formatted(this.heap / MEGABYTE),
+				RpcStatus.RESOURCE_EXHAUSTED.type(), false, null, null);
+	}
+
+	/** Return the bytes of all reservations. */
+	public long used() {
+		return this.used.get();
+	}
+
+	/** The memory of one payload. */
+	public final class Reservation {
+
+		private final long retained;
+
+		private long bytes;
+
+		private Reservation(long bytes, long retained) {
+			this.bytes = bytes;
+			this.retained = retained;
+		}
+
+		/** Return the part that only decoding has needed. */
+		public void decoded() {
+			shrinkTo(this.retained);
+		}
+
+		/** Return all memory. Further calls do nothing. */
+		public void release() {
+			shrinkTo(0);
+		}
+
+		private synchronized void shrinkTo(long rest) {
+			if (rest < this.bytes) {
+				DecodedMemory.this.used.addAndGet(rest - this.bytes);
+				this.bytes = rest;
+			}
+		}
+
+	}
+
+}

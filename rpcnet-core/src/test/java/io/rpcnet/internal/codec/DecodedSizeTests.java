@@ -1,0 +1,167 @@
+package io.rpcnet.internal.codec;
+
+import java.lang.management.ManagementFactory;
+import java.lang.ref.Reference;
+import java.lang.reflect.Type;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.springframework.core.ResolvableType;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.codec.ValueCodec;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests for {@link DecodedSize}.
+ */
+class DecodedSizeTests {
+
+	private static final int COUNT = 70_000;
+
+	private static final Row ROW = new Row(1_000_000, "abc", 1_000_000);
+
+	static Stream<Arguments> elements() {
+		Map<String, Integer> wide = IntStream.range(0, 8).boxed().collect(Collectors.toMap((i) -> "key" + i, (i) -> i));
+		return Stream.of(Arguments.of(Row.class, ROW), Arguments.of(String.class, "some text"),
+				Arguments.of(type(List.class, Integer.class), Collections.nCopies(20, 1)),
+				Arguments.of(Long.class, 1000L), Arguments.of(Double.class, 0.5),
+				Arguments.of(byte[].class, new byte[30]), Arguments.of(long[].class, new long[10]),
+				Arguments.of(type(Map.class, String.class, Integer.class), Map.of("a", 1)),
+				Arguments.of(type(Map.class, String.class, Integer.class), Map.of()),
+				Arguments.of(type(Map.class, String.class, Integer.class), wide),
+				Arguments.of(type(Set.class, Integer.class), Set.of(1)),
+				Arguments.of(type(List.class, Integer.class), List.of(1)),
+				Arguments.of(Object.class, Map.of("a", List.of("b", 1000))),
+				Arguments.of(JsonNode.class, new JsonMapper().readTree("{\"a\":[\"b\",20]}")),
+				Arguments.of(Shape.class, new Circle(1)),
+				Arguments.of(Order.class, new Order(UUID.randomUUID(), Instant.now(), LocalDateTime.now(),
+						new BigDecimal("12.50"), Optional.of("tea"), List.of(ROW))));
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@MethodSource("elements")
+	void estimateIsCloseToTheHeapThatValuesTake(Type type, Object element) {
+		for (Format format : Format.values()) {
+			ValueCodec codec = format.value(listOf(type));
+			ByteBuf data = codec.encode(Collections.nCopies(COUNT, element));
+			long estimate = DecodedSize.of(codec, data, Long.MAX_VALUE).retained();
+			codec.decode(data);
+			long before = usedHeap();
+			Object decoded = codec.decode(data);
+			long taken = usedHeap() - before;
+			Reference.reachabilityFence(decoded);
+			Reference.reachabilityFence(data);
+			assertThat((double) estimate / taken).as("%s in %s", type, format).isBetween(0.67, 1.5);
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void declaredTypeDecides(Format format) {
+		ByteBuf rows = format.value(listOf(Row.class)).encode(Collections.nCopies(1000, ROW));
+		assertThat(retained(format.value(listOf(Row.class)), rows)).isBetween(80_000L, 100_000L);
+		assertThat(retained(format.value(Object.class), rows)).isGreaterThan(300_000L);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void eachArgumentHasItsType(Format format) {
+		ValueCodec codec = format.array(long[].class, listOf(Row.class));
+		ByteBuf data = codec.encode(new Object[] { new long[10_000], Collections.nCopies(1000, ROW) });
+		assertThat(retained(codec, data)).isBetween(160_000L, 180_000L);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void longTextNeedsBuffersEvenIfItIsCutOff(Format format) {
+		ValueCodec codec = format.value(String.class);
+		ByteBuf ascii = codec.encode("x\n".repeat(COUNT));
+		ByteBuf wide = codec.encode("x".repeat(2 * COUNT) + "€");
+		assertThat(growth(codec, ascii)).isEqualTo(5);
+		assertThat(growth(codec, ascii.slice(0, COUNT))).isEqualTo(5);
+		assertThat(growth(codec, wide)).isEqualTo(8);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void scanEndsAtTheLimit(Format format) {
+		ValueCodec codec = format.value(listOf(Row.class));
+		assertThat(DecodedSize.of(codec, codec.encode(Collections.nCopies(1000, ROW)), 500).retained()).isBetween(501L,
+				600L);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void largePayloadInFragmentsIsDecodedIntact(Format format) {
+		ValueCodec codec = format.value(listOf(String.class));
+		List<String> texts = IntStream.range(0, 600)
+			.mapToObj((i) -> "x".repeat(i * 17) + "é€😀".repeat(i % 3))
+			.toList();
+		ByteBuf data = codec.encode(texts);
+		assertThat(codec.decode(Unpooled.wrappedBuffer(data.readRetainedSlice(1001), data))).isEqualTo(texts);
+	}
+
+	private static long retained(ValueCodec codec, ByteBuf data) {
+		return DecodedSize.of(codec, data, Long.MAX_VALUE).retained();
+	}
+
+	private static long growth(ValueCodec codec, ByteBuf data) {
+		return Math.round((double) DecodedSize.of(codec, data, Long.MAX_VALUE).peak() / data.readableBytes());
+	}
+
+	private static long usedHeap() {
+		// The serial collector compacts completely only each fourth time
+		return IntStream.range(0, 4).mapToLong((i) -> {
+			System.gc();
+			return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+		}).min().orElseThrow();
+	}
+
+	private static Type listOf(Type element) {
+		return ResolvableType.forClassWithGenerics(List.class, ResolvableType.forType(element)).getType();
+	}
+
+	private static Type type(Class<?> raw, Class<?>... arguments) {
+		return ResolvableType.forClassWithGenerics(raw, arguments).getType();
+	}
+
+	public record Row(int id, String name, long cents) {
+	}
+
+	public record Order(UUID id, Instant created, LocalDateTime due, BigDecimal total,
+			@JsonProperty("remark") Optional<String> note, List<Row> rows) {
+	}
+
+	public sealed interface Shape permits Circle, Square {
+
+	}
+
+	public record Circle(double radius) implements Shape {
+	}
+
+	public record Square(double side) implements Shape {
+	}
+
+}
