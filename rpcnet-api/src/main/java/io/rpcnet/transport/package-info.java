@@ -21,6 +21,11 @@
  * again, and the client logs both changes at INFO. A slow handler or a slow upload does
  * not make a node unresponsive. If all nodes are unresponsive, the client keeps sending
  * calls to them.
+ * <p>
+ * A node that keeps receiving and has nothing to send confirms the data four times a
+ * second. A client can therefore tell a slow link from a frozen node during an upload.
+ * With a server that sends no such receipts, an upload delays the detection by up to five
+ * seconds. Any data of a call counts as a sign of life for the keepalive.
  * <h2 id="large-payloads">Large payloads</h2>
  * <p>
  * Payloads over 128 KB are sent in fragments of that size. Smaller payloads overtake
@@ -63,6 +68,24 @@
  * When memory is low, payloads that have made no progress for one minute are also
  * rejected. A rejected request has not been executed, so typed clients retry it on
  * another node or, if there is none, on the same node until the deadline.
+ * <h2 id="decoded-requests">Decoded requests</h2>
+ * <p>
+ * Before a node decodes arguments or an item of over 4 KB from CBOR or JSON, it estimates
+ * how much heap the values will take, from the payload and the declared types. All these
+ * values together may take 3/8 of the heap. Those that need less than 1/256 of the heap
+ * may take another 1/16, so that large requests cannot keep them out. Arguments count
+ * until their call has ended and its handler has returned. An item counts until the
+ * handler has requested another one. The excess fails with {@code RESOURCE_EXHAUSTED}:
+ * <ul>
+ * <li>If other requests take the memory, the failure is retryable. Typed clients retry
+ * rejected arguments as described above.</li>
+ * <li>If the payload can never fit, the failure is not retryable, and the HTTP status is
+ * 413. That includes a payload whose decoding would briefly take over 3/4 of the heap: a
+ * long string takes five times its size, or eight times if it is not ASCII.</li>
+ * </ul>
+ * <p>
+ * The estimate omits what constructors and custom deserializers add, and the items that a
+ * handler collects or prefetches. Protobuf and custom formats are not counted.
  */
 @NullMarked
 package io.rpcnet.transport;

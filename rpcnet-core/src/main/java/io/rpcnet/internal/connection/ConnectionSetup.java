@@ -50,6 +50,7 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 			.deferContextual((context) -> this.acceptor.accept(setup, context.get(RpcPeer.class)).map((handler) -> {
 				FrameConnection connection = context.get(FrameConnection.class);
 				connection.onOneWayDropped((reason) -> this.acceptor.oneWayDropped(context.get(RpcPeer.class), reason));
+				connection.receipts().start();
 				follow(setup, connection, context.getOrDefault(DirectorLink.class, null));
 				if (ServerInstance.isRequested(setup.sliceMetadata())) {
 					ControlFrames.push(connection, instance.encode());

@@ -20,7 +20,6 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.connection.control.Attachment;
-import io.rpcnet.internal.connection.control.ControlFrames;
 import io.rpcnet.internal.connection.control.DirectorNotices;
 import io.rpcnet.internal.connection.control.DrainNotice;
 import io.rpcnet.internal.connection.control.KeepaliveBackup;
@@ -191,7 +190,8 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		// Once replaced, the client closes this connection after its last call
 		channel.execute(() -> end.afterSetup(notices::expire, null));
 		KeepaliveBackup keepalive = new KeepaliveBackup(channel, this.keepaliveInterval, this.keepaliveMaxLifetime);
-		ControlFrames.ping(channel);
+		channel.receipts().start();
+		channel.receipts().request();
 		// Checked periodically, so that calls need not check
 		long period = this.keepaliveInterval.toNanos();
 		channel.timer().repeat(() -> {

@@ -54,7 +54,8 @@ final class UnresponsivePeerDetector implements Runnable {
 
 	@Override
 	public void run() {
-		boolean uploading = this.connection.sender().pollUploadProgress();
+		// The kernel of a frozen process also takes bytes, so only receipts are certain
+		boolean uploading = !this.connection.receipts().areAgreed() && this.connection.sender().pollUploadProgress();
 		if (this.connection.getAndClearReceived() || (uploading && !isUnresponsive())) {
 			this.quiet = 0;
 		}

@@ -70,6 +70,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private final FrameSender sender;
 
+	private final Receipts receipts;
+
 	private final WarningThrottle warnings;
 
 	private final boolean ofClient;
@@ -109,6 +111,15 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
 		this.sender = new FrameSender(channel, this.streams, limits, clock, memory, this::listen,
 				new UnsentOneWayCalls(channel, this::oneWayDropped));
+		this.receipts = new Receipts(this, clock);
+	}
+
+	/**
+	 * Return what shows the progress of slow transfers.
+	 * @return the receipts of this connection
+	 */
+	public Receipts receipts() {
+		return this.receipts;
 	}
 
 	/**
@@ -197,6 +208,16 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		}
 	}
 
+	/**
+	 * Handle a frame of stream 0 that this side has created, as if the peer had sent it.
+	 */
+	void receiveOwn(ByteBuf frame) {
+		if (!this.broken && this.channel.isActive() && this.dispatcher.isEstablished()) {
+			this.hasReceived = true;
+			this.dispatcher.deliver(frame);
+		}
+	}
+
 	private void dropUnwanted(ByteBuf frame) {
 		FrameType type = FrameHeaderCodec.nativeFrameType(frame);
 		// CANCEL from a responder ends what it receives, CANCEL from a requester what it
@@ -213,6 +234,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	void listen() {
 		this.channel.config().setAutoRead(!this.sender.isBacklogged() && !this.dispatcher.received().isWaiting());
+		this.receipts.watchBacklog();
 	}
 
 	/**
@@ -271,6 +293,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public void channelReadComplete(ChannelHandlerContext context) {
 		this.reads.lazySet(this.reads.getPlain() + 1);
+		this.receipts.endRead();
 		this.sender.endRead();
 		boolean unfinished = this.streams.held() > 0;
 		// Read first, as writing a volatile field costs more
@@ -383,6 +406,15 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public void abort() {
 		this.channel.close();
+	}
+
+	/**
+	 * Like {@link #abort()}, but with a reason. Call on the event loop.
+	 * @param reason the failure of the open calls
+	 */
+	public void abort(RSocketErrorException reason) {
+		receiveOwn(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, reason));
+		abort();
 	}
 
 	@Override

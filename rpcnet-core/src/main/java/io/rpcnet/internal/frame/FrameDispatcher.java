@@ -119,7 +119,7 @@ public final class FrameDispatcher {
 	 */
 	boolean tryHandleWhole(FrameReader reader, ByteBuf in) {
 		StreamHandler handler = this.handler;
-		if (handler == null || !this.firstReceived || !this.received.areAllWanted()) {
+		if (handler == null || !isEstablished()) {
 			return false;
 		}
 		setExclusive(!this.ofClient);
@@ -131,6 +131,11 @@ public final class FrameDispatcher {
 			UserCodeErrors.log(this.connection, ex);
 			return true;
 		}
+	}
+
+	/** Return whether both sides have accepted the connection. */
+	boolean isEstablished() {
+		return this.firstReceived && this.received.areAllWanted();
 	}
 
 	void setExclusive(boolean exclusive) {

@@ -78,6 +78,8 @@ public final class FrameSender {
 
 	private boolean hasSent;
 
+	private boolean written;
+
 	/** What was at the head of the channel's queue at the last check, or null. */
 	private @Nullable Object head;
 
@@ -337,7 +339,15 @@ public final class FrameSender {
 		return itemSize > this.longestFragment - FRAME_OVERHEAD;
 	}
 
+	/** Return whether any frame was written since the last call. */
+	boolean pollWritten() {
+		boolean before = this.written;
+		this.written = false;
+		return before;
+	}
+
 	private ByteBuf batch(int room) {
+		this.written = true;
 		if (this.batch != null && this.batch.readableBytes() + room > BATCH_SIZE) {
 			writeBatch();
 		}

@@ -134,8 +134,21 @@ public final class RequestResponseRequester implements StreamHandler {
 		this.open.clear();
 		for (Call call : left) {
 			// In separate tasks, so that an exception of one caller affects no other
-			this.sender.execute(() -> call.fail(new ClosedChannelException()));
+			this.sender.execute(() -> call.fail(loss()));
 		}
+	}
+
+	// Only rsocket-java knows whether its keepalive has ended the connection
+	private Throwable loss() {
+		try {
+			int unused = this.streamIds.getAsInt();
+		}
+		catch (RuntimeException ex) {
+			if (WireErrors.isSilence(ex)) {
+				return ex;
+			}
+		}
+		return new ClosedChannelException();
 	}
 
 	/**

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.rsocket.RSocketErrorException;
+import io.rsocket.exceptions.ConnectionErrorException;
 import io.rsocket.exceptions.Exceptions;
 import io.rsocket.frame.ErrorFrameCodec;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,13 @@ public final class WireErrors {
 		.compile("Invalid Error frame in Stream ID \\d+: (0x\\p{XDigit}{8}) '(.*)'", Pattern.DOTALL);
 
 	private static final String LOST = "The connection was lost before the response arrived: the call may have been executed.";
+
+	private static final String LOST_IN_SILENCE = LOST
+			+ " The calling node closed it, because the called node had sent nothing for the time in "
+			+ "'rpcnet.client.keepalive-max-lifetime'. Raise that property to wait longer, such as at a breakpoint.";
+
+	/** How rsocket-java's failure after its keepalive timeout starts. It has no type. */
+	private static final String SILENCE = "No keep-alive acks for ";
 
 	/** The statuses of calls that a node may reject without executing them. */
 	private static final Set<RpcStatus> REJECTIONS = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.UNIMPLEMENTED,
@@ -275,7 +283,7 @@ public final class WireErrors {
 		Throwable first = (failure instanceof RpcException && failure.getCause() != null) ? failure.getCause()
 				: failure;
 		if (isLoss(first)) {
-			return encode(new InterruptedCallException(LOST), requestId);
+			return encode(new InterruptedCallException(lost(first)), requestId);
 		}
 		if (first instanceof RSocketErrorException error) {
 			return hasStatus(error, RpcStatus.RESOURCE_EXHAUSTED) ? withoutExecuted(error) : error;
@@ -325,13 +333,28 @@ public final class WireErrors {
 			return (known.requestId() != null) ? known : withId(known, requestId);
 		}
 		if (isLoss(failure)) {
-			return new RpcException(RpcStatus.ABORTED, LOST, RpcStatus.ABORTED.type(), idempotent, requestId, failure);
+			return new RpcException(RpcStatus.ABORTED, lost(failure), RpcStatus.ABORTED.type(), idempotent, requestId,
+					failure);
 		}
 		if (failure instanceof RSocketErrorException error) {
 			return decodeFrame(error, requestId, idempotent, details);
 		}
 		return new RpcException(RpcStatus.INTERNAL, unforeseen(failure), RpcStatus.INTERNAL.type(), false, requestId,
 				failure);
+	}
+
+	/** Return the failure of a connection whose server has sent nothing for too long. */
+	public static RSocketErrorException silence(Duration maxLifetime) {
+		return new ConnectionErrorException(SILENCE + maxLifetime.toMillis() + " ms");
+	}
+
+	/** Return whether a connection was closed because its server had sent nothing. */
+	public static boolean isSilence(Throwable failure) {
+		return failure instanceof ConnectionErrorException && String.valueOf(failure.getMessage()).startsWith(SILENCE);
+	}
+
+	private static String lost(Throwable failure) {
+		return isSilence(failure) ? LOST_IN_SILENCE : LOST;
 	}
 
 	private static boolean isLoss(Throwable failure) {

@@ -12,8 +12,10 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.zip.DeflaterInputStream;
 
 import io.netty.buffer.ByteBuf;
@@ -21,6 +23,7 @@ import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.handler.ssl.ClientAuth;
 import io.scalecube.cluster.Member;
+import io.scalecube.cluster.membership.MemberStatus;
 import io.scalecube.cluster.transport.api.Message;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import reactor.core.publisher.Flux;
 import reactor.test.StepVerifier;
 
 import io.rpcnet.TestCertificates;
@@ -272,6 +276,27 @@ class GossipTransportTests {
 		Awaitility.await().atMost(SOON).until(() -> heard.contains("n0"));
 		StepVerifier.create(member.send(transport.address(), message(member, "m"))).expectComplete().verify(SOON);
 		Awaitility.await().atMost(Duration.ofSeconds(1)).until(() -> heard.contains("m"));
+	}
+
+	@Test
+	void listOfMostMembersAndABurstOnlyPauseAConnection() throws Exception {
+		GossipTransport from = listen(tls());
+		GossipTransport to = listen(tls());
+		List<String> events = new CopyOnWriteArrayList<>();
+		from.onLoss((address, cause) -> events.add("lost"));
+		to.listen().subscribe((message) -> events.add(message.correlationId()));
+		List<Object> records = IntStream.range(0, 4096)
+			.mapToObj((i) -> new Member(UUID.randomUUID().toString(), null, "10.0.0.1:" + (i + 1), "rpcnet"))
+			.map((member) -> GossipFrames.record(member, MemberStatus.ALIVE, 1_000_000))
+			.toList();
+		from.send(to.address(),
+				GossipFrames.message("sc/membership/syncAck", GossipFrames.make("membership.SyncData", records)))
+			.block(SOON);
+		Flux.range(0, GossipThrottle.MAX_BATCH)
+			.concatMap((i) -> from.send(to.address(), message(from, "n")))
+			.blockLast(SOON);
+		Awaitility.await().atMost(SOON).until(() -> events.size() > GossipThrottle.MAX_BATCH);
+		assertThat(events).doesNotContain("lost");
 	}
 
 	@Test

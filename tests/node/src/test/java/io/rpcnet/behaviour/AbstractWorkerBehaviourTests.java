@@ -363,6 +363,22 @@ public abstract class AbstractWorkerBehaviourTests {
 		});
 	}
 
+	@Test
+	@Tag("slow")
+	@SuppressWarnings("try")
+	void whenLinkIsNarrowThenALongTransferKeepsItsConnection() throws IOException {
+		assumeThat(this.cluster.isHttp()).as("HTTP has no binary items").isFalse();
+		Worker worker = this.cluster.startWorker();
+		try (RpcContext.Scope scope = RpcContext.ofTags(worker.tags()).makeCurrent()) {
+			Pieces pieces = this.cluster.client(Pieces.class);
+			pieces.same(new byte[1]).block(SOON);
+			Set<Object> connections = worker.link().connections();
+			worker.link().setBandwidth(40_000);
+			assertThat(pieces.ofSizes(List.of(1, 120_000, 120_000, 120_000)).count().block(SOON)).isEqualTo(4);
+			assertThat(worker.link().connections()).containsAnyElementsOf(connections);
+		}
+	}
+
 	private void assertShutdownLosesNoCall(Worker worker) {
 		Traffic traffic = this.cluster.callAnyWorker();
 		traffic.holdCallsOn(worker);

@@ -3,8 +3,10 @@ package io.rpcnet.internal.connection.control;
 import java.time.Duration;
 
 import io.netty.buffer.ByteBuf;
+import io.rsocket.frame.KeepAliveFrameCodec;
 
 import io.rpcnet.internal.frame.FrameConnection;
+import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * Takes over the keepalive of a client while rsocket-java's is stalled. That one runs on
@@ -18,6 +20,10 @@ public final class KeepaliveBackup {
 
 	private final long maxMissed;
 
+	private final Duration maxLifetime;
+
+	private boolean heard;
+
 	private int responses;
 
 	private long missed;
@@ -27,25 +33,29 @@ public final class KeepaliveBackup {
 	/** Create the backup of a connection. Call {@link #check()} once per interval. */
 	public KeepaliveBackup(FrameConnection connection, Duration interval, Duration maxLifetime) {
 		this.connection = connection;
-		// One interval later than rsocket-java, whose error states the reason
+		this.maxLifetime = maxLifetime;
+		// One interval later than rsocket-java
 		this.maxMissed = maxLifetime.dividedBy(interval) + 1;
 		connection.dispatcher().observe(this::received);
 	}
 
 	private void received(ByteBuf frame) {
 		if (ControlFrames.isEcho(frame)) {
-			this.responses++;
+			this.heard = true;
+			// Receipts and the echoes of probes have data
+			this.responses += KeepAliveFrameCodec.data(frame).isReadable() ? 0 : 1;
 		}
 	}
 
 	public void check() {
-		this.missed = (this.responses > 0) ? 0 : this.missed + 1;
+		this.missed = this.heard ? 0 : this.missed + 1;
+		this.heard = false;
 		// The response to this class's own frame does not show
 		// that rsocket-java sends any
 		this.sent = this.responses <= (this.sent ? 1 : 0);
 		this.responses = 0;
 		if (this.missed > this.maxMissed) {
-			this.connection.abort();
+			this.connection.abort(WireErrors.silence(this.maxLifetime));
 		}
 		else if (this.sent) {
 			ControlFrames.ping(this.connection);

@@ -1,0 +1,202 @@
+package io.rpcnet.internal.connection;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.rsocket.Payload;
+import io.rsocket.RSocket;
+import io.rsocket.util.DefaultPayload;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
+import io.rpcnet.Relay;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.net.EventLoops;
+import io.rpcnet.internal.wire.WireErrors;
+
+import static io.rpcnet.Timeouts.SOON;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Tests that the load of a correct client triggers no guard that closes a connection, and
+ * that a frozen server is still noticed.
+ */
+class HonestLoadTests {
+
+	private static final int KB = 1024;
+
+	private static final int MAX_PAYLOAD = 1024 * KB;
+
+	/** The lowest limits that the properties allow for frames and metadata. */
+	private static final FrameLimits LIMITS = new FrameLimits(FrameLimits.FRAGMENT_SIZE, MAX_PAYLOAD, KB, 10_000,
+			FrameLimits.SERVER);
+
+	/** Shorter than each slow transfer. */
+	private static final Duration LIFETIME = Duration.ofSeconds(2);
+
+	/** Without receipts, an upload counts as progress for five seconds. */
+	private static final Duration DETECTED = Duration.ofSeconds(4);
+
+	private final EventLoops loops = new EventLoops("test-client", 1);
+
+	private final TestListener listener = TestListener.of(LIMITS);
+
+	private final Relay link = new Relay();
+
+	private final AtomicBoolean unresponsive = new AtomicBoolean();
+
+	HonestLoadTests() throws IOException {
+		this.link.leadTo(this.listener.port());
+	}
+
+	@AfterEach
+	void close() throws IOException {
+		this.link.close();
+		this.listener.close();
+		this.loops.close();
+	}
+
+	@Test
+	void frozenServerIsNoticedSoonAfterALargeRequest() {
+		RSocket client = connect(SOON);
+		this.link.freeze();
+		client.requestResponse(text(200 * KB)).onErrorComplete().subscribe();
+		Awaitility.await().atMost(DETECTED).untilTrue(this.unresponsive);
+	}
+
+	@Test
+	void callsOfAConnectionThatIsClosedForSilenceNameTheProperty() {
+		RSocket client = connect(Duration.ofSeconds(1));
+		this.link.freeze();
+		Flux<Throwable> failures = Flux.merge(failure(client.requestResponse(text(1)).flux()),
+				failure(client.requestResponse(text(200 * KB)).flux()), failure(client.requestStream(text(1))));
+		assertThat(failures.collectList().block(SOON)).hasSize(3).allSatisfy((failure) -> {
+			assertThat(WireErrors.decode(failure, "id", false).status()).isEqualTo(RpcStatus.ABORTED);
+			assertThat(WireErrors.decode(failure, "id", false))
+				.hasMessageContaining("'rpcnet.client.keepalive-max-lifetime'");
+			assertThat(WireErrors.forward(failure, "id")).hasMessageContaining("keepalive-max-lifetime");
+		});
+	}
+
+	@Test
+	void otherLossDoesNotNameTheProperty() {
+		RSocket client = connect(SOON);
+		CompletableFuture<Throwable> failure = failure(client.requestStream(text(1))).toFuture();
+		this.link.cut();
+		assertThat(WireErrors.decode(failure.join(), "id", false)).hasMessageEndingWith("may have been executed.");
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(ints = { KB, 100 * KB, 400 * KB })
+	void slowUploadIsNoSilence(int size) throws IOException {
+		RSocket client = connect(LIFETIME);
+		this.link.setBandwidth(64 * KB);
+		Flux.range(0, 400 * KB / size).subscribe((i) -> client.fireAndForget(text(size)).subscribe());
+		Awaitility.await().atMost(SOON).until(() -> client.isDisposed() || uploaded() == 400 * KB);
+		assertOpen(client);
+		assertThat(this.unresponsive).isFalse();
+	}
+
+	@Test
+	void slowDownloadIsNoSilence() throws IOException {
+		RSocket client = connect(LIFETIME);
+		this.link.setBandwidth(128 * KB);
+		assertThat(download(client, 4, 100 * KB)).isEqualTo(4);
+		assertOpen(client);
+		assertThat(this.unresponsive).isFalse();
+	}
+
+	@Test
+	@Tag("slow")
+	void serverThatPausesReadingKeepsAClientThatReads() throws IOException {
+		RSocket client = connect(LIFETIME);
+		this.link.setBandwidth(8 * 1024 * KB);
+		assertThat(download(client, 600, 100 * KB)).isEqualTo(600);
+		assertOpen(client);
+	}
+
+	@Test
+	void payloadsAroundTheLongestFrameFit() {
+		RSocket client = connect(SOON);
+		Flux<Payload> responses = Flux.range(FrameLimits.FRAGMENT_SIZE - 40, 50)
+			.concatMap((size) -> Flux.concat(client.requestResponse(text(size)),
+					client.requestResponse(DefaultPayload.create("x".repeat(size - KB), "m".repeat(KB))),
+					client.requestChannel(Flux.just(text(size), text(size)))));
+		assertThat(responses.count().block(SOON)).isEqualTo(200);
+		assertOpen(client);
+	}
+
+	@Test
+	void lateFramesOfCancelledCallsAreNotUnexpected() {
+		RSocket client = connect(SOON);
+		this.link.setRoundTrip(Duration.ofMillis(10));
+		Flux.range(0, 1500)
+			.flatMap((i) -> Flux
+				.merge(client.requestStream(text(1)).take(1, false), client.requestStream(text(1)).limitRate(2).take(3),
+						client.requestChannel(Flux.range(0, 10).map((item) -> text(1))).take(1, false),
+						Mono.fromRunnable(() -> client.requestResponse(text(1)).subscribe().dispose()))
+				.subscribeOn(Schedulers.parallel()))
+			.blockLast(SOON);
+		assertOpen(client);
+	}
+
+	@Test
+	@Tag("slow")
+	void restOfRejectedPayloadsIsTolerated() {
+		RSocket client = connect(SOON);
+		client.fireAndForget(text(70 * MAX_PAYLOAD)).block(SOON);
+		Throwable failure = failure(client.requestResponse(text(70 * MAX_PAYLOAD)).flux()).block(SOON);
+		assertThat(WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED)).isTrue();
+		// Its fragments take turns with the rest of the one-way call
+		Flux.range(0, 70).concatMap((i) -> client.requestResponse(text(MAX_PAYLOAD))).blockLast(SOON);
+		assertOpen(client);
+	}
+
+	private RSocket connect(Duration lifetime) {
+		RSocket client = TestConnections
+			.factory(() -> this.loops, () -> null, "application/cbor", Duration.ofMillis(250), lifetime, MAX_PAYLOAD)
+			.connect("127.0.0.1:" + this.link.port())
+			.block(SOON);
+		RpcConnectionFactory.watchResponsiveness(client, (doubtful, silent) -> {
+			this.unresponsive.compareAndSet(false, silent);
+			return true;
+		});
+		return client;
+	}
+
+	private static long download(RSocket client, int count, int size) {
+		return Flux.range(0, count)
+			.flatMap((i) -> client.requestResponse(DefaultPayload.create("#" + size)), count)
+			.count()
+			.block(SOON);
+	}
+
+	private int uploaded() {
+		return this.listener.seen().stream().mapToInt(String::length).sum();
+	}
+
+	private static Mono<Throwable> failure(Flux<Payload> call) {
+		return call.then(Mono.<Throwable>empty()).onErrorResume(Mono::just);
+	}
+
+	private static Payload text(int size) {
+		return DefaultPayload.create("x".repeat(size));
+	}
+
+	private void assertOpen(RSocket client) {
+		assertThat(client.requestResponse(text(1)).block(SOON).getDataUtf8()).isEqualTo("x");
+		assertThat(this.listener.closed()).isZero();
+	}
+
+}
