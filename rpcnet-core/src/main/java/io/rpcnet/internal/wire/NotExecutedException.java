@@ -21,7 +21,7 @@ public final class NotExecutedException extends RpcException {
 	 * The type of the failure with which a node rejects a large request, because payloads
 	 * take all memory that they may have.
 	 */
-	static final String NO_MEMORY = "rpcnet/no_memory";
+	public static final String NO_MEMORY = "rpcnet/no_memory";
 
 	/** The type of the failure with which a node that is not ready rejects a call. */
 	public static final String NOT_READY = "rpcnet/not_ready";
