@@ -70,11 +70,11 @@
  * another node or, if there is none, on the same node until the deadline.
  * <h2 id="decoded-requests">Decoded requests</h2>
  * <p>
- * Before a node decodes arguments or an item of over 4 KB from CBOR or JSON, it estimates
- * how much heap the values will take, from the payload and the declared types. All these
- * values together may take 3/8 of the heap. Those that need less than 1/256 of the heap
- * may take another 1/16, so that large requests cannot keep them out. Arguments count
- * until their call has ended and its handler has returned. An item counts until the
+ * Before a node decodes arguments or an item of over 4 KB from CBOR, JSON or protobuf, it
+ * estimates how much heap the values will take, from the payload and the declared types.
+ * All these values together may take 3/8 of the heap. Those that need less than 1/256 of
+ * the heap may take another 1/16, so that large requests cannot keep them out. Arguments
+ * count until their call has ended and its handler has returned. An item counts until the
  * handler has requested another one. The excess fails with {@code RESOURCE_EXHAUSTED}:
  * <ul>
  * <li>If other requests take the memory, the failure is retryable. Typed clients retry
@@ -85,7 +85,8 @@
  * </ul>
  * <p>
  * The estimate omits what constructors and custom deserializers add, and the items that a
- * handler collects or prefetches. Protobuf and custom formats are not counted.
+ * handler collects or prefetches. Lite messages of protobuf and custom formats are not
+ * counted.
  */
 @NullMarked
 package io.rpcnet.transport;

@@ -13,9 +13,10 @@ import io.rpcnet.internal.cbor.CborValueCodec;
  */
 public record DecodedSize(long retained, long peak) {
 
-	/** Return whether the payloads of a codec can be estimated: CBOR and JSON. */
+	/** Return whether the payloads of a codec can be estimated. */
 	public static boolean supports(ValueCodec codec) {
-		return codec instanceof JacksonCodec || codec instanceof CborValueCodec;
+		return codec instanceof JacksonCodec || codec instanceof CborValueCodec
+				|| (codec instanceof Estimator own && own.canEstimate());
 	}
 
 	/**
@@ -25,10 +26,22 @@ public record DecodedSize(long retained, long peak) {
 	 * @param limit the retained size above which the rest of the payload is ignored
 	 */
 	public static DecodedSize of(ValueCodec codec, ByteBuf data, long limit) {
+		if (codec instanceof Estimator own) {
+			return own.estimate(data, limit);
+		}
 		if (codec instanceof CborValueCodec cbor) {
 			return new SizeScan((JacksonCodec) cbor.jackson(), data, limit, !cbor.readsItself(data)).run();
 		}
 		return new SizeScan((JacksonCodec) codec, data, limit, true).run();
+	}
+
+	/** A codec that does not use Jackson, and estimates its payloads itself. */
+	interface Estimator {
+
+		boolean canEstimate();
+
+		DecodedSize estimate(ByteBuf data, long limit);
+
 	}
 
 }

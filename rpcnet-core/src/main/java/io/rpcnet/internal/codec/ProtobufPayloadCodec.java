@@ -5,11 +5,13 @@ import java.lang.reflect.Type;
 import java.util.List;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ClassUtils;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
@@ -25,6 +27,10 @@ final class ProtobufPayloadCodec implements DefaultFormat {
 
 	static final String DEFAULT_INSTANCE = "getDefaultInstance";
 
+	/** False for the lite runtime. */
+	private static final boolean DESCRIPTORS_PRESENT = ClassUtils.isPresent("com.google.protobuf.Message",
+			ProtobufPayloadCodec.class.getClassLoader());
+
 	static boolean isMessage(Class<?> type) {
 		return MessageLite.class.isAssignableFrom(type);
 	}
@@ -38,14 +44,14 @@ final class ProtobufPayloadCodec implements DefaultFormat {
 	public ValueCodec value(Type type) {
 		if (type instanceof Class<?> candidate && isMessage(candidate)
 				&& !Modifier.isAbstract(candidate.getModifiers())) {
-			return new MessageCodec(candidate.getSimpleName(), parser(candidate));
+			return new MessageCodec(candidate.getSimpleName(), defaultInstance(candidate));
 		}
 		throw new IllegalArgumentException("%s is not the class of a protobuf message".formatted(type.getTypeName()));
 	}
 
-	private static Parser<? extends MessageLite> parser(Class<?> type) {
+	private static MessageLite defaultInstance(Class<?> type) {
 		try {
-			return ((MessageLite) type.getMethod(DEFAULT_INSTANCE).invoke(null)).getParserForType();
+			return (MessageLite) type.getMethod(DEFAULT_INSTANCE).invoke(null);
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalArgumentException(
@@ -65,9 +71,9 @@ final class ProtobufPayloadCodec implements DefaultFormat {
 	 * Encodes and decodes one type of message. Protobuf limits the nesting depth.
 	 *
 	 * @param name the name of the type in error messages
-	 * @param parser the parser of the type
+	 * @param type the default instance of the type
 	 */
-	private record MessageCodec(String name, Parser<? extends MessageLite> parser) implements ValueCodec {
+	private record MessageCodec(String name, MessageLite type) implements ValueCodec, DecodedSize.Estimator {
 
 		@Override
 		public ByteBuf encode(@Nullable Object value) {
@@ -80,14 +86,26 @@ final class ProtobufPayloadCodec implements DefaultFormat {
 
 		@Override
 		public Object decode(ByteBuf data) {
+			Parser<? extends MessageLite> parser = this.type.getParserForType();
 			try {
-				return data.hasArray() ? this.parser.parseFrom(data.array(), data.arrayOffset() + data.readerIndex(),
-						data.readableBytes()) : this.parser.parseFrom(data.nioBuffer());
+				return data.hasArray()
+						? parser.parseFrom(data.array(), data.arrayOffset() + data.readerIndex(), data.readableBytes())
+						: parser.parseFrom(data.nioBuffer());
 			}
 			catch (InvalidProtocolBufferException ex) {
 				throw new RpcException(RpcStatus.INVALID_ARGUMENT,
 						"The payload is not a valid %s in %s.".formatted(this.name, PayloadCodecs.PROTOBUF), ex);
 			}
+		}
+
+		@Override
+		public boolean canEstimate() {
+			return DESCRIPTORS_PRESENT && this.type instanceof Message;
+		}
+
+		@Override
+		public DecodedSize estimate(ByteBuf data, long limit) {
+			return ProtobufScan.estimate(this.type, data, limit);
 		}
 
 		@Override

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -17,9 +18,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.protobuf.DescriptorProtos.SourceCodeInfo.Location;
+import com.google.protobuf.ListValue;
+import com.google.protobuf.Message;
+import com.google.protobuf.Struct;
+import com.google.protobuf.Value;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -65,16 +72,51 @@ class DecodedSizeTests {
 	void estimateIsCloseToTheHeapThatValuesTake(Type type, Object element) {
 		for (Format format : Format.values()) {
 			ValueCodec codec = format.value(listOf(type));
-			ByteBuf data = codec.encode(Collections.nCopies(COUNT, element));
-			long estimate = DecodedSize.of(codec, data, Long.MAX_VALUE).retained();
-			codec.decode(data);
-			long before = usedHeap();
-			Object decoded = codec.decode(data);
-			long taken = usedHeap() - before;
-			Reference.reachabilityFence(decoded);
-			Reference.reachabilityFence(data);
-			assertThat((double) estimate / taken).as("%s in %s", type, format).isBetween(0.67, 1.5);
+			assertClose(codec, codec.encode(Collections.nCopies(COUNT, element)), type + " in " + format);
 		}
+	}
+
+	static Stream<Message> messages() {
+		Value text = Value.newBuilder().setStringValue("some text").build();
+		Value map = Value.newBuilder().setStructValue(Struct.newBuilder().putFields("a", text)).build();
+		return Stream.concat(
+				Stream.of(Value.getDefaultInstance(), text, map)
+					.map((value) -> ListValue.newBuilder().addAllValues(Collections.nCopies(COUNT, value)).build()),
+				Stream.of(Location.newBuilder().addAllPath(Collections.nCopies(20 * COUNT, 1)).build()));
+	}
+
+	@ParameterizedTest(name = "{index}")
+	@Tag("slow")
+	@MethodSource("messages")
+	void estimateIsCloseToTheHeapThatAMessageTakes(Message message) {
+		ValueCodec codec = new ProtobufPayloadCodec().value(message.getClass());
+		assertClose(codec, codec.encode(message), message.getClass().getName());
+	}
+
+	@Test
+	void anyBytesHaveAnEstimateAsAMessage() {
+		ValueCodec codec = new ProtobufPayloadCodec().value(ListValue.class);
+		Value text = Value.newBuilder().setStringValue("some text").build();
+		byte[] valid = ListValue.newBuilder().addAllValues(Collections.nCopies(100, text)).build().toByteArray();
+		assertThat(DecodedSize.supports(codec)).isTrue();
+		assertThat(retained(codec, Unpooled.wrappedBuffer(valid))).isBetween(8_000L, 14_000L);
+		Random random = new Random(42);
+		for (int i = 0; i < 2000; i++) {
+			byte[] damaged = valid.clone();
+			damaged[random.nextInt(40)] = (byte) random.nextInt();
+			assertThat(retained(codec, Unpooled.wrappedBuffer(damaged))).isBetween(0L, 200L * valid.length);
+		}
+	}
+
+	private static void assertClose(ValueCodec codec, ByteBuf data, String description) {
+		long estimate = retained(codec, data);
+		codec.decode(data);
+		long before = usedHeap();
+		Object decoded = codec.decode(data);
+		long taken = usedHeap() - before;
+		Reference.reachabilityFence(decoded);
+		Reference.reachabilityFence(data);
+		assertThat((double) estimate / taken).as(description).isBetween(0.67, 1.5);
 	}
 
 	@ParameterizedTest
