@@ -41,8 +41,7 @@ final class RpcNetWorkServer implements WorkServer {
 				"--rpcnet.server.address=127.0.0.1", "--rpcnet.server.ssl.bundle=node"));
 		if (this.virtual) {
 			Assert.state(Runtime.version().feature() >= 21, "Virtual threads need JDK 21 or later");
-			arguments.addAll(List.of("--spring.threads.virtual.enabled=true",
-					"--rpcnet.server.handlers.interrupt-on-cancel=true"));
+			arguments.add("--spring.threads.virtual.enabled=true");
 		}
 		if (this.limited) {
 			arguments.add("--rpcnet.server.max-concurrent-requests=" + worker.limit());
