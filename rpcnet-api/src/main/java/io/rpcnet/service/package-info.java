@@ -112,25 +112,21 @@
  * because all processors are busy.
  * <h2 id="adaptive-limit">Adaptive limit</h2>
  * <p>
- * Each method is measured in rounds of an eighth to a half of its callers' timeout. A
+ * Each method is measured in rounds of a tenth to a half of its callers' timeout. A
  * handler counts until it has ended, even if its call was cancelled. A business error
- * counts as a result. A limit begins if at least two thirds of the calls take over a
- * tenth of their timeout, and a queue is either:
- * <ul>
- * <li>Filling: for three rounds, the in-flight calls and the lowest latency rise, while
- * the rate of results becomes flat. By Little's law, a new call would miss its
- * deadline.</li>
- * <li>Full: the latest results have all taken over half of their timeout, some nearly all
- * of it, and many calls now time out.</li>
- * </ul>
+ * counts as a result. Calls that take less than 15% of their timeout have not waited, and
+ * neither start nor prevent a limit.
  * <p>
- * A burst of calls that all meet their deadlines does not trigger the limit. Neither do
- * long polls or a dependency that hangs.
+ * A limit begins if the latency of nearly all other calls has risen in three steps, and
+ * most of them now miss their deadline. A slowdown that causes no misses does not trigger
+ * it, and neither does a dependency that hangs. Only a surge of load triggers it earlier,
+ * once the backlog takes longer than the timeout, and exceeds the usual calls of 1.5
+ * timeouts.
  * <p>
- * The limit is raised while calls take less than half of their timeout on average, or
- * while over a third of them hardly wait, and cut otherwise. It is lifted after four
- * timeouts without a rejection, or if even an eighth of it does not help. The latter does
- * not apply while the limit of another method works, because both may share a pool.
+ * The limit is raised while calls take less than half of their timeout on average, and
+ * cut otherwise. It is lifted after four timeouts without a rejection. If cuts halve the
+ * results without lowering the latency, it is undone, whatever other methods do. No limit
+ * then begins for four timeouts, unless calls also fail without it.
  */
 @NullMarked
 package io.rpcnet.service;

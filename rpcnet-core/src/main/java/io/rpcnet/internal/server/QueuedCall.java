@@ -80,7 +80,7 @@ abstract class QueuedCall extends MonitoredServerCall {
 		if (clearCounted()) {
 			queue.leave(outcome, nanos, timeout());
 		}
-		if (outcome == Outcome.TIMEOUT && !hasStaticLimit() && queue.reportTimeout(this.started + nanos, timeout())) {
+		if (outcome == Outcome.TIMEOUT && !hasStaticLimit() && queue.reportTimeout()) {
 			monitor().overloaded();
 		}
 	}

@@ -2,8 +2,9 @@ package io.rpcnet.internal.server.limit;
 
 /**
  * The concurrency limit of a method, from the detection of a queue until the limit is
- * lifted. It admits as many calls as can pass the queue in a part of their timeout. Times
- * are in seconds. Not thread-safe.
+ * lifted. It admits as many calls as can pass the queue in a part of their timeout. If
+ * its cuts only lower the results, it is undone, and admits all calls until it is lifted
+ * or resumed. Times are in seconds. Not thread-safe.
  */
 final class AdaptiveLimit {
 
@@ -13,102 +14,131 @@ final class AdaptiveLimit {
 	/** The share of its timeout that an admitted call is expected to take. */
 	private static final double TARGET = 0.3;
 
-	/** The limit is cut if calls take more than this share of their timeout. */
-	private static final double TOO_SLOW = 0.5;
-
 	private static final double RAISE = 1.1;
-
-	/** Applies while the admitted calls hardly wait. */
-	private static final double FAST_RAISE = 2;
 
 	private static final double SLIGHTEST_CUT = 0.8;
 
 	private static final double DEEPEST_CUT = 0.5;
 
-	/** In-flight calls that exceed the limit by this factor are older than the limit. */
-	private static final double BACKLOG = 1.5;
+	/** Latency is unchanged if it moves by less than this share of the timeout. */
+	private static final double UNCHANGED = 0.25;
 
-	/** There is no queue if calls stay slow at this share of the last working rate. */
-	private static final double FUTILE = 0.125;
+	/** This many futile cuts undo the limit. */
+	private static final int PATIENCE = 3;
 
-	/** The cuts have at least this many timeouts to take effect. */
-	private static final int PATIENCE = 2;
+	/** Multiplies the patience while calls fail with and without the limit. */
+	private static final int BACKOFF = 8;
 
 	/**
-	 * The overload has ended after this many timeouts without a rejection. A shorter gap
-	 * may be a GC pause, or callers that try another node.
+	 * The limit is lifted after this many timeouts without a rejection. A shorter gap may
+	 * be a GC pause, or callers that try another node. No other limit begins until then.
 	 */
 	private static final int CALM = 4;
 
-	private final HiddenQueues node;
+	/** A limit that has worked within this many timeouts has proven an overload. */
+	private static final int MEMORY = 20;
 
 	/** The estimated capacity, in calls per second. */
 	private double rate;
 
-	/** The rate at the start, or when calls were last fast enough. */
+	/** The results per second at the start, or when calls were last timely. */
 	private double workingRate;
 
-	private double lastHelped;
+	private double latency;
+
+	private int futileCuts;
+
+	private long patience = PATIENCE;
+
+	private boolean undone;
+
+	private double lastAdmitted = Double.NEGATIVE_INFINITY;
+
+	private double lastTimely = Double.NEGATIVE_INFINITY;
 
 	private double lastRejected;
 
-	private boolean worked;
+	/** When the limit was undone, or when calls last succeeded without it. */
+	private double lastSpared;
 
-	AdaptiveLimit(HiddenQueues node, double rate, double now) {
-		this.node = node;
+	AdaptiveLimit(double rate, double now) {
 		this.rate = rate;
 		this.workingRate = rate;
-		this.lastHelped = now;
 		this.lastRejected = now;
 	}
 
+	boolean isUndone() {
+		return this.undone;
+	}
+
 	boolean tryAdmit(long inFlight, double timeout, double now) {
-		if (inFlight < size(timeout)) {
+		if (this.undone || inFlight < FLOOR + this.rate * TARGET * timeout) {
+			this.lastAdmitted = now;
 			return true;
 		}
 		this.lastRejected = now;
 		return false;
 	}
 
-	private double size(double timeout) {
-		return FLOOR + this.rate * TARGET * timeout;
-	}
-
-	/** Keep, raise or cut the limit after a round. Return false to lift it. */
+	/** Evaluate a round. Return false to lift the limit. */
 	boolean adjust(Round round) {
-		double now = round.ended();
-		if (now - this.lastRejected > CALM * round.timeout()) {
-			return false;
+		if (this.undone) {
+			resumeIfCallsFail(round);
 		}
-		if (round.inFlight() > BACKLOG * size(round.timeout()) && round.slow() > 0) {
-			confirm(round, this.rate);
-			this.lastHelped = now;
-			return true;
+		else if (round.isTimely()) {
+			raise(round);
 		}
-		if (round.isOftenPrompt() || round.meanShare() <= TOO_SLOW) {
-			if (this.lastRejected > round.began()) {
-				confirm(round, (round.isOftenPrompt() ? FAST_RAISE : RAISE) * this.rate);
-				this.worked = true;
-			}
-			this.lastHelped = now;
-			this.workingRate = this.rate;
-			return true;
+		// Otherwise, the backlog from before the last cut is still draining
+		else if (this.lastAdmitted >= round.began() || round.isEmpty()) {
+			cut(round);
 		}
+		if (round.meanLatency() > 0) {
+			this.latency = round.meanLatency();
+		}
+		return round.ended() - this.lastRejected <= CALM * round.timeout();
+	}
+
+	private void raise(Round round) {
+		if (this.lastRejected >= round.began()) {
+			this.rate = Math.max(RAISE * this.rate, (round.slow() > 0) ? round.slowRate() : round.totalRate());
+		}
+		this.workingRate = round.peakRate(this.workingRate);
+		this.lastTimely = round.ended();
+		this.futileCuts = 0;
+		this.patience = PATIENCE;
+	}
+
+	private void cut(Round round) {
 		this.rate = Math.max(Math.min(round.slowRate(), SLIGHTEST_CUT * this.rate), DEEPEST_CUT * this.rate);
-		boolean futile = this.rate <= FUTILE * this.workingRate && now - this.lastHelped >= PATIENCE * round.timeout();
-		// The calls may wait behind those of another method
-		return !futile || this.node.hasQueueLongerThan(TOO_SLOW * round.timeout(), now);
+		if (this.patience > PATIENCE && round.successShare() > 0) {
+			this.patience = PATIENCE;
+			this.futileCuts = 0;
+		}
+		if (isFutile(round) && ++this.futileCuts >= this.patience) {
+			this.undone = true;
+			this.futileCuts = 0;
+			this.lastRejected = round.ended();
+			this.lastSpared = round.ended();
+		}
 	}
 
-	/** Return whether the limit has kept calls fast, and was still needed in a round. */
-	boolean hasProvenOverload(Round round) {
-		return this.worked && this.lastRejected >= round.began();
+	// In front of a queue, a cut lowers the latency, and the results stay the same
+	private boolean isFutile(Round round) {
+		return round.totalRate() <= this.workingRate / 2 && (round.meanLatency() == 0
+				|| Math.abs(round.meanLatency() - this.latency) < UNCHANGED * round.timeout());
 	}
 
-	private void confirm(Round round, double minRate) {
-		this.rate = Math.max(round.isMostlyQuick() ? round.totalRate() : round.slowRate(), minRate);
-		double latency = Math.max(TARGET * round.timeout(), (round.slow() > 0) ? round.meanLatency() : 0);
-		this.node.confirmQueue(this, latency, round.ended(), PATIENCE * round.timeout());
+	// The resource may have stalled, or calls may wait behind those of another method
+	private void resumeIfCallsFail(Round round) {
+		boolean proven = round.ended() - this.lastTimely < MEMORY * round.timeout();
+		if (proven ? round.successShare() > Round.FEW : round.successShare() > 0) {
+			this.lastSpared = round.ended();
+		}
+		else if (round.began() - this.lastSpared > round.timeout() && round.inFlight() > Round.ENOUGH_CALLS) {
+			this.undone = false;
+			this.patience *= BACKOFF;
+			this.lastRejected = round.ended();
+		}
 	}
 
 }

@@ -16,11 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class HiddenQueue {
 
-	/** A result that takes less than this share of its timeout is only counted. */
-	private static final double QUICK = 0.1;
-
-	/** A pile-up has ended if no call misses its deadline for this many timeouts. */
-	private static final int CALM_TIMEOUTS = 2;
+	/** A result that takes less than this share of its timeout has not waited. */
+	private static final double QUICK = 0.15;
 
 	private final String route;
 
@@ -38,8 +35,6 @@ public final class HiddenQueue {
 	private volatile AtomicInteger abandoned = new AtomicInteger();
 
 	private volatile @Nullable AdaptiveLimit limit;
-
-	private double piledUpUntil = Double.NEGATIVE_INFINITY;
 
 	public HiddenQueue(String route, HiddenQueues node) {
 		this.route = route;
@@ -63,10 +58,12 @@ public final class HiddenQueue {
 		if (this.round.isOver(now, timeout)) {
 			this.round.end(now, timeout, this.quickResults.sumThenReset(), inFlight());
 			evaluate(this.round);
-			this.round.begin(now, this.limit == null);
+			this.round.begin(now, !isLimited(), this.detector.minWait());
 		}
-		if (this.detector.seesQueue() && this.detector.isTooLong(inFlight())) {
-			onQueue(now, timeout);
+		if (this.limit == null && this.node.isLimiting() && this.detector.isTooLong(inFlight())) {
+			this.limit = new AdaptiveLimit(this.detector.capacity(), now);
+			this.detector.reset();
+			this.round.begin(now, false, 0);
 		}
 		AdaptiveLimit current = this.limit;
 		if (current != null && !current.tryAdmit(inFlight(), timeout, now)) {
@@ -76,34 +73,25 @@ public final class HiddenQueue {
 		return true;
 	}
 
-	private void evaluate(Round ended) {
+	private boolean isLimited() {
 		AdaptiveLimit current = this.limit;
-		if (current == null) {
-			this.detector.add(ended);
-		}
-		else if (!current.adjust(ended)) {
-			this.limit = null;
-			if (current.hasProvenOverload(ended)) {
-				this.detector.expectQueue();
-			}
-		}
-		if (ended.isHealthy()) {
-			this.piledUpUntil = Double.NEGATIVE_INFINITY;
-		}
-		if ((ended.isTimely() || ended.isOftenPrompt()) && this.abandoned.get() > 0) {
-			// They delay no other call, and may never end
-			this.abandoned = new AtomicInteger();
-		}
+		return current != null && !current.isUndone();
 	}
 
-	private void onQueue(double now, double timeout) {
-		this.detector.reset();
-		if (this.node.isLimiting()) {
-			this.limit = new AdaptiveLimit(this.node, this.detector.capacity(), now);
-			this.round.begin(now, false);
+	private void evaluate(Round ended) {
+		if (isLimited()) {
+			this.detector.reset();
 		}
 		else {
-			this.piledUpUntil = now + CALM_TIMEOUTS * timeout;
+			this.detector.add(ended);
+		}
+		AdaptiveLimit current = this.limit;
+		if (current != null && !current.adjust(ended)) {
+			this.limit = null;
+		}
+		if (ended.isTimely() && this.abandoned.get() > 0) {
+			// They delay no other call, and may never end
+			this.abandoned = new AtomicInteger();
 		}
 	}
 
@@ -120,7 +108,9 @@ public final class HiddenQueue {
 		this.calls.decrement();
 		return (outcome, latency) -> {
 			count.decrementAndGet();
-			record(outcome, latency, timeout);
+			if (count == this.abandoned) {
+				record(outcome, latency, timeout);
+			}
 		};
 	}
 
@@ -140,12 +130,9 @@ public final class HiddenQueue {
 	 * warning if a queue is the cause.
 	 * @return whether the call has piled up in a queue that has no limit
 	 */
-	public boolean reportTimeout(long now, long timeout) {
-		synchronized (this) {
-			if (seconds(now) > this.piledUpUntil) {
-				return false;
-			}
-			this.piledUpUntil = Math.max(this.piledUpUntil, seconds(now) + CALM_TIMEOUTS * seconds(timeout));
+	public boolean reportTimeout() {
+		if (this.node.isLimiting() || !this.detector.isTooLong(inFlight())) {
+			return false;
 		}
 		this.node.warnOnce(this.route);
 		return true;

@@ -6,26 +6,23 @@ package io.rpcnet.internal.server.limit;
  */
 final class Round {
 
+	/** Fewer calls are a matter of chance. */
+	static final int ENOUGH_CALLS = 8;
+
+	/** Most calls fail if no more than this share succeeds. */
+	static final double FEW = 0.25;
+
 	/** The longest round, as a share of the timeout. */
 	private static final double LONGEST = 0.5;
 
 	/** The shortest round, as a share of the timeout. */
-	private static final double SHORTEST = 0.125;
+	private static final double SHORTEST = 0.1;
 
-	/** With this many slow calls, a round may be short. */
-	private static final int ENOUGH_CALLS = 16;
+	/** Calls are timely if they take at most this share of their timeout on average. */
+	private static final double TIMELY = 0.5;
 
-	/** Fewer slow calls are no evidence of a queue. */
-	private static final int MIN_SLOW_CALLS = 4;
-
-	/** Most calls are of one kind if they outnumber the others by this factor. */
-	private static final int MAJORITY = 2;
-
-	/** A call that needs more than this share of its timeout is late. */
-	static final double LATE = 0.5;
-
-	/** A result within this share of its timeout has hardly waited. */
-	private static final double PROMPT = 0.15;
+	/** The share of a peak that is remembered one round later. */
+	private static final double DECAY = 0.9;
 
 	private volatile double began = Double.NEGATIVE_INFINITY;
 
@@ -42,65 +39,54 @@ final class Round {
 
 	private int slow;
 
-	private int late;
-
 	private int slowResults;
 
-	private int promptResults;
-
-	private int lastLateResults;
+	private int misses;
 
 	private double timeout;
 
 	private double sumOfShares;
 
-	private double fastest = Double.POSITIVE_INFINITY;
-
-	private double fastestWaiting = Double.POSITIVE_INFINITY;
-
-	private double slowest;
-
 	private double sumOfLatencies;
 
-	/** Begin the next round. */
-	void begin(double now, boolean mayBeShort) {
+	private double minWait;
+
+	private int overtakers;
+
+	/**
+	 * Begin the next round.
+	 * @param minWait a slow result with a lower latency has overtaken the queue
+	 */
+	void begin(double now, boolean mayBeShort, double minWait) {
+		this.minWait = minWait;
+		this.overtakers = 0;
 		this.began = now;
 		this.plannedLength = 0;
 		this.mayBeShort = mayBeShort;
 		this.slow = 0;
-		this.late = 0;
 		this.slowResults = 0;
-		this.promptResults = 0;
-		this.lastLateResults = 0;
+		this.misses = 0;
 		this.sumOfShares = 0;
-		this.fastest = Double.POSITIVE_INFINITY;
-		this.fastestWaiting = Double.POSITIVE_INFINITY;
-		this.slowest = 0;
 		this.sumOfLatencies = 0;
 	}
 
 	/** Record a call that was not quick, and has a result or has timed out. */
 	void addSlow(double latency, double timeout, boolean hasResult) {
 		this.slow++;
-		this.sumOfLatencies += latency;
 		this.timeout += (timeout - this.timeout) / this.slow;
 		this.sumOfShares += Math.min(1, latency / timeout);
-		if (latency > LATE * timeout) {
-			this.late++;
-		}
 		if (hasResult) {
 			this.slowResults++;
-			if (latency < PROMPT * timeout) {
-				this.promptResults++;
+			this.sumOfLatencies += latency;
+			if (latency < this.minWait) {
+				this.overtakers++;
 			}
-			else {
-				this.fastestWaiting = Math.min(this.fastestWaiting, latency);
-				this.lastLateResults = (latency > LATE * timeout) ? this.lastLateResults + 1 : 0;
-			}
-			this.fastest = Math.min(this.fastest, latency);
-			this.slowest = Math.max(this.slowest, latency);
 		}
-		this.plannedLength = this.timeout * ((this.mayBeShort && this.slow >= ENOUGH_CALLS) ? SHORTEST : LONGEST);
+		if (!hasResult || latency > timeout) {
+			this.misses++;
+		}
+		this.plannedLength = this.timeout
+				* ((this.mayBeShort && this.slowResults >= ENOUGH_CALLS) ? SHORTEST : LONGEST);
 	}
 
 	/** Return whether a new call with this timeout ends the round. */
@@ -131,10 +117,6 @@ final class Round {
 		return this.ended;
 	}
 
-	double length() {
-		return this.ended - this.began;
-	}
-
 	/** Return the number of handlers that were running at the end. */
 	long inFlight() {
 		return this.inFlight;
@@ -149,92 +131,53 @@ final class Round {
 		return this.slow;
 	}
 
-	int slowResults() {
-		return this.slowResults;
-	}
-
-	/** Return whether all results were late, except those that have hardly waited. */
-	boolean hasOnlyLateWaits() {
-		return this.fastestWaiting > LATE * this.timeout;
-	}
-
-	/** Return how many results in a row were late at the end, except prompt ones. */
-	int lastLateResults() {
-		return this.lastLateResults;
-	}
-
-	/** Return the results of slow calls per second, which a queue limits. */
-	double slowRate() {
-		return this.slowResults / length();
-	}
-
-	/** Return all results per second. */
-	double totalRate() {
-		return (this.quick + this.slowResults) / length();
-	}
-
-	/** Return the lowest latency of a slow result, or infinity without one. */
-	double fastest() {
-		return this.fastest;
-	}
-
-	/**
-	 * Like {@link #fastest}, but without prompt results if they are a minority. Those may
-	 * have overtaken the queue, as HikariCP allows. A majority is the start of the queue.
-	 */
-	double fastestWaiting() {
-		return (this.slowResults > 2 * this.promptResults) ? this.fastestWaiting : this.fastest;
-	}
-
-	/** Return the highest latency of a slow result, or zero without one. */
-	double slowest() {
-		return this.slowest;
-	}
-
-	/** Return the mean latency of the slow calls, of which there must be some. */
-	double meanLatency() {
-		return this.sumOfLatencies / this.slow;
-	}
-
-	/** Return the mean share of their timeout that slow calls took, or 1 without any. */
-	double meanShare() {
-		return (this.slow > 0) ? this.sumOfShares / this.slow : 1;
-	}
-
-	boolean isMostlySlow() {
-		return this.slow >= Math.max(MIN_SLOW_CALLS, MAJORITY * this.quick);
-	}
-
-	boolean isMostlyQuick() {
-		return this.quick > MAJORITY * this.slow;
-	}
-
-	/**
-	 * Return whether over a third of the calls have hardly waited. The others then hang
-	 * by themselves, because a queue would delay all.
-	 */
-	boolean isOftenPrompt() {
-		long prompt = this.quick + this.promptResults;
-		return prompt > 0 && MAJORITY * prompt > this.slow - this.promptResults;
-	}
-
-	/** Return whether there are results, and all of them came after their deadline. */
-	boolean isOverdue() {
-		return this.quick == 0 && this.slowResults > 0 && this.fastest > this.timeout;
-	}
-
 	boolean isEmpty() {
 		return this.quick + this.slow == 0;
 	}
 
-	/** Return whether calls have ended, and none of them was late. */
-	boolean isTimely() {
-		return this.late == 0 && !isEmpty();
+	/** Return the share of all calls that have succeeded in time, or zero without any. */
+	double successShare() {
+		return isEmpty() ? 0 : 1 - (double) this.misses / (this.quick + this.slow);
 	}
 
-	/** Return whether the round is timely, and the in-flight calls will not be late. */
-	boolean isHealthy() {
-		return isTimely() && this.inFlight <= totalRate() * LATE * this.timeout;
+	/** Return whether most slow calls have missed their deadline. */
+	boolean hasMostlyMisses() {
+		return this.misses > (1 - FEW) * this.slow;
+	}
+
+	/** Return whether calls have ended, and the slow ones were timely. */
+	boolean isTimely() {
+		return !isEmpty() && this.sumOfShares <= TIMELY * this.slow;
+	}
+
+	/** Return the results of slow calls per second, which a queue limits. */
+	double slowRate() {
+		return this.slowResults / (this.ended - this.began);
+	}
+
+	/** Return all results per second. */
+	double totalRate() {
+		return (this.quick + this.slowResults) / (this.ended - this.began);
+	}
+
+	/** Return the rate of all results, or an earlier peak if that is still higher. */
+	double peakRate(double earlier) {
+		return Math.max(totalRate(), DECAY * earlier);
+	}
+
+	/** Return the mean latency of the slow results, or zero without one. */
+	double meanLatency() {
+		return this.sumOfLatencies / Math.max(1, this.slowResults);
+	}
+
+	/** Return whether there are enough slow results, or only overdue ones. */
+	boolean hasReliableLatency() {
+		return this.slowResults >= ENOUGH_CALLS / 2 || (this.slowResults > 0 && successShare() == 0);
+	}
+
+	/** Return whether more slow results have overtaken the queue than a pool allows. */
+	boolean hasOvertakers() {
+		return this.overtakers > this.slowResults / ENOUGH_CALLS;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.rpcnet.internal.server.limit;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,13 +12,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import io.rpcnet.internal.server.limit.Replay.Style;
 import io.rpcnet.internal.server.limit.Replay.Work;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link HiddenQueue}. Each scenario is a {@link Replay} with five seeds, with
- * and without the cancellation of handlers.
+ * Tests for {@link HiddenQueue}. Each scenario is a {@link Replay} with five seeds for
+ * each {@link Style}.
  */
 class HiddenQueueTests {
 
@@ -71,8 +73,39 @@ class HiddenQueueTests {
 						(node) -> node.pooled(0.1, FAST, TRIPLE).parallel(0.1, Work.about(1000), 0.5, 400)));
 	}
 
+	/**
+	 * The scenarios of {@code benchmarks/overload --styles}. Retries raise a node's load.
+	 */
+	static Stream<Arguments> benchmark() {
+		Work slow = Work.about(0.1);
+		return Stream.of(
+				overload("triple-100ms", 0.9, 1, 7, (node) -> node.connections(4).pooled(0.1, FAST, 1, 200, 7, 2400)),
+				overload("triple-100ms, HikariCP", 0.9, 1, 7,
+						(node) -> node.connections(4).unfair(0.1).pooled(0.1, FAST, 1, 200, 7, 2400)),
+				overload("triple-10s", 0.9, 5, 65, (node) -> node.connections(4).pooled(10, slow, 5, 10, 65, 120)),
+				overload("two-nodes-100ms", 0.9, 1, 7,
+						(node) -> node.connections(2).pooled(0.1, Work.about(0.008), 1, 62, 1.1, 750, 7, 1250)),
+				overload("two-nodes-10s", 0.9, 5, 65,
+						(node) -> node.connections(2).pooled(10, slow, 5, 5, 11, 60, 65, 100)));
+	}
+
+	static Stream<Arguments> fastCalls() {
+		return DoubleStream.of(0.22, 0.5, 0.9).boxed().flatMap((share) -> {
+			double ratio = share / (1 - share);
+			return Stream.of(
+					overload("timeout of 100 ms, share of " + share, 0.85, 1, 7,
+							(node) -> node.connections(2)
+								.pooled(0.1, FAST, 1, 100, 7, 1200)
+								.parallel(0.1, Work.about(0.001, 0.5), 1, 100 * ratio, 7, 1200 * ratio)),
+					overload("timeout of 10 s, share of " + share, 0.9, 70, 130,
+							(node) -> node.connections(4)
+								.pooled(10, Work.about(0.1), 5, 10, 130, 120)
+								.parallel(10, FAST, 5, 10 * ratio, 130, 120 * ratio)));
+		});
+	}
+
 	@ParameterizedTest
-	@MethodSource("overloads")
+	@MethodSource({ "overloads", "benchmark", "fastCalls" })
 	void overloadKeepsItsGoodput(UnaryOperator<Replay> scenario, double goodput, double from, double to) {
 		assertThat(replays(true, scenario).map((replay) -> replay.goodput(from, to)))
 			.allMatch((each) -> each >= goodput);
@@ -82,7 +115,7 @@ class HiddenQueueTests {
 	void goodputDoesNotDependOnWhereInARoundTheOverloadBegins() {
 		assertThat(IntStream.range(0, 100).mapToDouble((i) -> {
 			double onset = 5 + i * 0.05;
-			Replay node = new Replay(true, false, i * 7919).connections(2);
+			Replay node = new Replay(true, Style.UNINTERRUPTED, i * 7919).connections(2);
 			return node.pooled(10, Work.about(0.1), onset, 5, onset + 60, 60).run().goodput(onset, onset + 60);
 		})).allMatch((goodput) -> goodput >= 0.9);
 	}
@@ -114,8 +147,29 @@ class HiddenQueueTests {
 	}
 
 	@Test
+	void whenPoolStaysSlowThenLimitBeginsOnlyAfterMisses() {
+		assertThat(replays(true, (node) -> node.connections(10).pooled(10, SLOW, 90, 50).stall(20, 90, 10)))
+			.allSatisfy((replay) -> {
+				assertThat(replay.rejections()[0]).isGreaterThan(replay.firstMiss());
+				assertThat(replay.successesAfter(70)).isGreaterThan(300);
+			});
+	}
+
+	@Test
+	void whenLimitIsUndoneThenTheNextWaitsFourTimeouts() {
+		// Each wave looks like a queue that fills
+		Work waves = (random, now) -> 1 + now % 5 / 3;
+		Replay node = new Replay(true, Style.UNINTERRUPTED, 1).parallel(2, waves.sometimes(0.5, FAST), 60, 200);
+		double[] times = node.run().rejections();
+		assertThat(
+				IntStream.range(1, times.length).mapToDouble((i) -> times[i] - times[i - 1]).filter((gap) -> gap > 1))
+			.isNotEmpty()
+			.allMatch((gap) -> gap > 8);
+	}
+
+	@Test
 	void overdueResultsRevealTheQueueOfRarelyCalledMethods() {
-		Replay node = new Replay(true, false, 1).connections(2);
+		Replay node = new Replay(true, Style.UNINTERRUPTED, 1).connections(2);
 		List.of("a", "b", "c", "d", "e").forEach((method) -> node.pooled(method, 2, RARE, 10, 1, 70, 6));
 		assertThat(node.run().goodput(10, 70)).isGreaterThan(0.2);
 	}
@@ -140,6 +194,7 @@ class HiddenQueueTests {
 								60)),
 				scenario("long polls time out",
 						(node) -> node.parallel(10, (random, now) -> 100 * random.nextDouble(), 300, 20)),
+				scenario("slow calls surge", (node) -> node.parallel(10, Work.about(6, 0.15), 30, 2, 90, 100)),
 				scenario("cold start", (node) -> node.pooled(0.1, FAST.between(0, 0.01, Work.about(0.07)), 3, 800)),
 				scenario("20 times slower", (node) -> node.parallel(10, SLOW.between(20, 60, Work.about(1)), 80, 100)),
 				scenario("20 times slower, to 7 s",
@@ -178,9 +233,67 @@ class HiddenQueueTests {
 			.allMatch((each) -> each <= loss);
 	}
 
+	static Stream<Arguments> harmless() {
+		Work ramp = (random, now) -> Math.min(1.7, Math.max(0.02, (now - 10) / 5));
+		Work nearTimeout = (random, now) -> 1.7 + 0.5 * random.nextDouble();
+		return Stream.of(
+				scenario("brief slowdown",
+						(node) -> node.connections(10).pooled(10, Work.about(0.05, 0), 25, 50).stall(8, 16, 10)),
+				scenario("slower partner, and overload of another method",
+						(node) -> node.connections(3)
+							.parallel(2, ramp, 80, 33)
+							.pooled("export", 10, Work.about(0.1, 0), 80, 50)),
+				scenario("partner near the timeout",
+						(node) -> node.parallel(2, nearTimeout.between(0, 5, FAST), 45, 33)),
+				scenario("partner mostly beyond the timeout",
+						(node) -> node.parallel(2, Work.about(2.3, 0.1).between(0, 5, FAST), 45, 33)),
+				scenario("half of the long polls time out",
+						(node) -> node.parallel(10, (random, now) -> -14 * Math.log(random.nextDouble()), 100, 10, 300,
+								40)),
+				scenario("few varying calls", (node) -> node.parallel(2, Work.about(1.5, 0.5), 600, 4)),
+				scenario("batches on a timer",
+						(node) -> node.parallel(2, (random, now) -> 1.9 - now % 1.8, 20, 20, 60, 100)),
+				scenario("batches that fill slowly", (node) -> node.batched(100, 2, SLOW, 20, 400, 40, 100, 100, 45)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("harmless")
+	void asManyCallsSucceedAsWithoutTheLimit(UnaryOperator<Replay> scenario) {
+		Iterator<Replay> unlimited = replays(false, scenario).iterator();
+		assertThat(replays(true, scenario)
+			.map((replay) -> (double) replay.successes("count") / unlimited.next().successes("count")))
+			.allMatch((each) -> each >= 0.97);
+	}
+
+	/** Scenarios in which the limit begins, but does not lower the latency. */
+	static Stream<Arguments> misleading() {
+		Work creeping = (random, now) -> Math.min(1.8, Math.max(0, (now - 10) / 5)) + 0.35 * random.nextDouble();
+		Work longPoll = Work.about(1.8, 0).sometimes(0.3, (random, now) -> 1.8 * random.nextDouble());
+		return Stream.of(scenario("partner creeps beyond the timeout", (node) -> node.parallel(2, creeping, 300, 33)),
+				scenario("the same, and overload of another method",
+						(node) -> node.parallel(2, creeping, 300, 33).pooled("export", 10, Work.about(0.4), 300, 50)),
+				scenario("long polls after an overload",
+						(node) -> node.connections(1)
+							.pooled(2, SLOW, 5, 5, 15, 60)
+							.parallel(2, longPoll, 15, 0.001, 300, 60)),
+				scenario("batches after an overload",
+						(node) -> node.connections(1)
+							.pooled(2, SLOW, 5, 5, 15, 60)
+							.batched(50, 2, SLOW, 15, 0.001, 300, 60)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("misleading")
+	void futileLimitIsUndoneWithinSevenTimeouts(UnaryOperator<Replay> scenario) {
+		assertThat(replays(true, scenario).map(Replay::rejections)
+			.map((times) -> DoubleStream.of(times).filter((time) -> time > 15).summaryStatistics()))
+			.anyMatch((times) -> times.getCount() > 0)
+			.allMatch((times) -> times.getMax() - times.getMin() < 14);
+	}
+
 	private static Stream<Replay> replays(boolean limiting, UnaryOperator<Replay> scenario) {
-		return IntStream.range(0, 10).mapToObj((i) -> {
-			Replay replay = scenario.apply(new Replay(limiting, i >= 5, i % 5)).run();
+		return IntStream.range(0, 15).mapToObj((i) -> {
+			Replay replay = scenario.apply(new Replay(limiting, Style.values()[i / 5], i % 5)).run();
 			assertThat(replay.inFlight()).isZero();
 			return replay;
 		});

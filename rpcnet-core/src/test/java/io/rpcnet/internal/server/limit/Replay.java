@@ -31,11 +31,15 @@ final class Replay {
 
 	private final HiddenQueues node;
 
-	private final boolean cancelling;
+	private final Style style;
+
+	private final List<Call> batch = new ArrayList<>();
 
 	private final Random random;
 
 	private int connections = 8;
+
+	private int batchSize;
 
 	private int busy;
 
@@ -47,13 +51,10 @@ final class Replay {
 
 	private DoubleUnaryOperator slowdown = (time) -> 1;
 
-	/**
-	 * Create a node without calls.
-	 * @param cancelling whether a deadline stops a handler
-	 */
-	Replay(boolean limiting, boolean cancelling, int seed) {
+	/** Create a node without calls. */
+	Replay(boolean limiting, Style style, int seed) {
 		this.node = new HiddenQueues(limiting);
-		this.cancelling = cancelling;
+		this.style = style;
 		this.random = new Random(seed);
 	}
 
@@ -66,20 +67,26 @@ final class Replay {
 	}
 
 	Replay pooled(String method, double timeout, Work work, double... load) {
-		return add(method, true, timeout, work, load);
+		return add(method, Path.POOL, timeout, work, load);
 	}
 
 	/** Add calls that never wait for each other. */
 	Replay parallel(double timeout, Work work, double... load) {
-		return add("count", false, timeout, work, load);
+		return add("count", Path.PARALLEL, timeout, work, load);
 	}
 
-	private Replay add(String method, boolean pooled, double timeout, Work work, double... load) {
+	/** Add calls that wait until a batch of this size is full, and then work together. */
+	Replay batched(int size, double timeout, Work work, double... load) {
+		this.batchSize = size;
+		return add("count", Path.BATCH, timeout, work, load);
+	}
+
+	private Replay add(String method, Path path, double timeout, Work work, double... load) {
 		HiddenQueue queue = this.queues.computeIfAbsent(method, (name) -> new HiddenQueue(name, this.node));
 		for (int i = 0; i < load.length; i += 2) {
 			for (double time = (i > 0) ? load[i - 2] : 0; time < load[i]; time -= Math.log(1 - this.random.nextDouble())
 					/ load[i + 1]) {
-				this.calls.add(new Call(queue, pooled, time, timeout, work.seconds(this.random, time)));
+				this.calls.add(new Call(queue, path, time, timeout, work.seconds(this.random, time)));
 			}
 		}
 		return this;
@@ -99,7 +106,11 @@ final class Replay {
 
 	/** Make the pool 20 times slower for a while. */
 	Replay stall(double from, double to) {
-		this.slowdown = (time) -> (time > from && time < to) ? 20 : 1;
+		return stall(from, to, 20);
+	}
+
+	Replay stall(double from, double to, double factor) {
+		this.slowdown = (time) -> (time > from && time < to) ? factor : 1;
 		return this;
 	}
 
@@ -115,6 +126,7 @@ final class Replay {
 			this.now = event.time();
 			event.action().run();
 		}
+		this.batch.stream().filter((call) -> call.abandoned != null).forEach(Call::finish);
 		return this;
 	}
 
@@ -128,6 +140,7 @@ final class Replay {
 					: this.waiting.removeFirst();
 			if (!next.stopped) {
 				this.busy++;
+				next.connected = true;
 				next.start();
 			}
 		}
@@ -136,13 +149,43 @@ final class Replay {
 	/** Return the share of the pool's time that has served successful calls. */
 	double goodput(double from, double to) {
 		return this.calls.stream()
-			.filter((call) -> call.pooled && call.succeeded >= from && call.succeeded < to)
+			.filter((call) -> call.path == Path.POOL && call.succeeded >= from && call.succeeded < to)
 			.mapToDouble((call) -> call.work)
 			.sum() / this.connections / (to - from);
 	}
 
 	double successShare() {
 		return (double) this.calls.stream().filter(Call::hasSucceeded).count() / this.calls.size();
+	}
+
+	long successes(String method) {
+		HiddenQueue queue = this.queues.get(method);
+		return this.calls.stream().filter((call) -> call.queue == queue && call.hasSucceeded()).count();
+	}
+
+	long successesAfter(double time) {
+		return this.calls.stream().filter((call) -> call.succeeded >= time).count();
+	}
+
+	/**
+	 * Return when the rejected calls of the default method arrived, in ascending order.
+	 */
+	double[] rejections() {
+		HiddenQueue queue = this.queues.get("count");
+		return this.calls.stream()
+			.filter((call) -> call.queue == queue && call.rejected)
+			.mapToDouble((call) -> call.arrival)
+			.sorted()
+			.toArray();
+	}
+
+	/** Return when the first call missed its deadline. */
+	double firstMiss() {
+		return this.calls.stream()
+			.filter((call) -> !call.rejected && !call.hasSucceeded())
+			.mapToDouble((call) -> call.arrival + call.timeout)
+			.min()
+			.orElse(Double.POSITIVE_INFINITY);
 	}
 
 	long rejected() {
@@ -181,6 +224,26 @@ final class Replay {
 		return (long) (seconds * 1e9);
 	}
 
+	/** What a missed deadline does to a handler. */
+	enum Style {
+
+		/** It runs to its end, like a blocking handler or a future. */
+		UNINTERRUPTED,
+
+		/** It is cancelled, but a query that has begun keeps its connection. */
+		INTERRUPTED,
+
+		/** It is cancelled and frees its connection, like a publisher or a coroutine. */
+		REACTIVE
+
+	}
+
+	private enum Path {
+
+		POOL, PARALLEL, BATCH
+
+	}
+
 	/** The duration of a call that does not wait. */
 	interface Work {
 
@@ -211,7 +274,7 @@ final class Replay {
 
 		private final HiddenQueue queue;
 
-		private final boolean pooled;
+		private final Path path;
 
 		private final double timeout;
 
@@ -225,13 +288,15 @@ final class Replay {
 
 		private boolean stopped;
 
+		private boolean connected;
+
 		private boolean piledUp;
 
 		private HiddenQueue.@Nullable AbandonedHandler abandoned;
 
-		Call(HiddenQueue queue, boolean pooled, double arrival, double timeout, double work) {
+		Call(HiddenQueue queue, Path path, double arrival, double timeout, double work) {
 			this.queue = queue;
-			this.pooled = pooled;
+			this.path = path;
 			this.arrival = arrival;
 			this.timeout = timeout;
 			this.work = work;
@@ -248,12 +313,21 @@ final class Replay {
 				return;
 			}
 			schedule(this.arrival + this.timeout, this::expire);
-			if (this.pooled) {
-				Replay.this.waiting.add(this);
-				serveWaitingCalls();
+			switch (this.path) {
+				case POOL -> {
+					Replay.this.waiting.add(this);
+					serveWaitingCalls();
+				}
+				case PARALLEL -> start();
+				case BATCH -> joinBatch();
 			}
-			else {
-				start();
+		}
+
+		private void joinBatch() {
+			Replay.this.batch.add(this);
+			if (Replay.this.batch.size() == Replay.this.batchSize) {
+				Replay.this.batch.forEach((call) -> schedule(Replay.this.now + this.work, call::finish));
+				Replay.this.batch.clear();
 			}
 		}
 
@@ -265,14 +339,17 @@ final class Replay {
 			if (hasSucceeded()) {
 				return;
 			}
-			this.stopped = Replay.this.cancelling;
+			this.stopped = Replay.this.style != Style.UNINTERRUPTED;
 			if (this.stopped) {
 				this.queue.leave(Outcome.TIMEOUT, latency(), nanos(this.timeout));
 			}
 			else {
 				this.abandoned = this.queue.abandon(nanos(this.timeout));
 			}
-			this.piledUp = this.queue.reportTimeout(nanos(Replay.this.now), nanos(this.timeout));
+			this.piledUp = this.queue.reportTimeout();
+			if (Replay.this.style == Style.REACTIVE) {
+				disconnect();
+			}
 		}
 
 		void finish() {
@@ -283,8 +360,12 @@ final class Replay {
 				this.succeeded = Replay.this.now;
 				this.queue.leave(Outcome.RESULT, latency(), nanos(this.timeout));
 			}
-			// Even a cancelled query holds its connection until now
-			if (this.pooled) {
+			disconnect();
+		}
+
+		private void disconnect() {
+			if (this.connected) {
+				this.connected = false;
 				Replay.this.busy--;
 				serveWaitingCalls();
 			}
