@@ -118,10 +118,10 @@
  * neither start nor prevent a limit.
  * <p>
  * A limit begins if the latency of nearly all other calls has risen in three steps, and
- * most of them now miss their deadline. A slowdown that causes no misses does not trigger
- * it, and neither does a dependency that hangs. Only a surge of load triggers it earlier,
- * once the backlog takes longer than the timeout, and exceeds the usual calls of 1.5
- * timeouts.
+ * most of them now miss their deadline. Results that come only at the last moment replace
+ * the steps. A slowdown that causes no misses does not trigger it, and neither does a
+ * dependency that hangs. Only a surge of load triggers it earlier, once the backlog takes
+ * longer than the timeout, and exceeds the usual calls of 1.5 timeouts.
  * <p>
  * The limit is raised while calls take less than half of their timeout on average, and
  * cut otherwise. It is lifted after four timeouts without a rejection. If cuts halve the

@@ -23,6 +23,9 @@ final class QueueDetector {
 	/** A load that exceeds the usual one by this factor is a surge. */
 	private static final double SURGE = 1.5;
 
+	/** A full queue of cancellable handlers yields results only after this share. */
+	private static final double LAST_MOMENT = 0.85;
+
 	private int steps;
 
 	/** The mean latency at the last step. */
@@ -31,6 +34,9 @@ final class QueueDetector {
 	private double lastStep = Double.NEGATIVE_INFINITY;
 
 	private long lastInFlight;
+
+	/** The results in a row that came at the last moment. */
+	private long lastMomentResults;
 
 	/** The results per second while latency did not rise. */
 	private double usualRate;
@@ -48,7 +54,24 @@ final class QueueDetector {
 			this.usualRate = round.peakRate(this.usualRate);
 		}
 		this.lastInFlight = round.inFlight();
+		if (hasBecomeFull(round)) {
+			this.steps = STEPS;
+			this.capacity = Math.max(this.capacity, round.slowRate());
+		}
 		this.tolerated = (this.steps >= STEPS) ? tolerated(round, filling) : Double.POSITIVE_INFINITY;
+	}
+
+	// A queue that fills during a stall shows no steps, and cancellations end its growth.
+	// A slow dependency looks the same, so this is true only once for the same latency
+	private boolean hasBecomeFull(Round round) {
+		long before = this.lastMomentResults;
+		if (round.meanLatency() > LAST_MOMENT * round.timeout() && round.hasMostlyTimeouts()) {
+			this.lastMomentResults += round.slowResults();
+		}
+		else if (round.slowResults() > 0 && round.meanLatency() <= LAST_MOMENT * round.timeout()) {
+			this.lastMomentResults = 0;
+		}
+		return before < Round.ENOUGH_CALLS && this.lastMomentResults >= Round.ENOUGH_CALLS;
 	}
 
 	private void countSteps(Round round, boolean rising) {

@@ -131,6 +131,10 @@ final class Round {
 		return this.slow;
 	}
 
+	int slowResults() {
+		return this.slowResults;
+	}
+
 	boolean isEmpty() {
 		return this.quick + this.slow == 0;
 	}
@@ -143,6 +147,11 @@ final class Round {
 	/** Return whether most slow calls have missed their deadline. */
 	boolean hasMostlyMisses() {
 		return this.misses > (1 - FEW) * this.slow;
+	}
+
+	/** Return whether most slow calls have timed out without a result. */
+	boolean hasMostlyTimeouts() {
+		return this.slowResults < FEW * this.slow;
 	}
 
 	/** Return whether calls have ended, and the slow ones were timely. */

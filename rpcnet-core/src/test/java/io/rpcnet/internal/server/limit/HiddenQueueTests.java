@@ -69,6 +69,14 @@ class HiddenQueueTests {
 				overload("small pool", 0.8, 10, 70, (node) -> node.connections(2).pooled(2, RARE, 10, 5, 70, 39)),
 				overload("small pool, tenfold load", 0.9, 60, 90,
 						(node) -> node.connections(2).pooled(2, RARE, 10, 5, 90, 130)),
+				overload("short delay of the first calls", 0.9, 20, 40,
+						(node) -> node.connections(1).pooled(2, SLOW, 40, 60).delay(0, 1.5)),
+				overload("slow first call", 0.9, 20, 40,
+						(node) -> node.connections(1).pooled(2, SLOW.between(0, 1e-9, Work.about(1.5, 0)), 40, 60)),
+				overload("long delay of the first calls", 0.9, 20, 40,
+						(node) -> node.connections(1).pooled(2, SLOW, 40, 60).delay(0, 3)),
+				overload("very slow first call", 0.9, 20, 40,
+						(node) -> node.connections(1).pooled(2, SLOW.between(0, 1e-9, Work.about(3, 0)), 40, 60)),
 				overload("earlier handlers never end", 0.95, 1, 5,
 						(node) -> node.pooled(0.1, FAST, TRIPLE).parallel(0.1, Work.about(1000), 0.5, 400)));
 	}
@@ -245,8 +253,6 @@ class HiddenQueueTests {
 							.pooled("export", 10, Work.about(0.1, 0), 80, 50)),
 				scenario("partner near the timeout",
 						(node) -> node.parallel(2, nearTimeout.between(0, 5, FAST), 45, 33)),
-				scenario("partner mostly beyond the timeout",
-						(node) -> node.parallel(2, Work.about(2.3, 0.1).between(0, 5, FAST), 45, 33)),
 				scenario("half of the long polls time out",
 						(node) -> node.parallel(10, (random, now) -> -14 * Math.log(random.nextDouble()), 100, 10, 300,
 								40)),
@@ -270,7 +276,9 @@ class HiddenQueueTests {
 		Work creeping = (random, now) -> Math.min(1.8, Math.max(0, (now - 10) / 5)) + 0.35 * random.nextDouble();
 		Work longPoll = Work.about(1.8, 0).sometimes(0.3, (random, now) -> 1.8 * random.nextDouble());
 		return Stream.of(scenario("partner creeps beyond the timeout", (node) -> node.parallel(2, creeping, 300, 33)),
-				scenario("the same, and overload of another method",
+				scenario("partner mostly beyond the timeout",
+						(node) -> node.parallel(2, Work.about(2.3, 0.1).between(0, 20, FAST), 300, 33)),
+				scenario("creeping partner, and overload of another method",
 						(node) -> node.parallel(2, creeping, 300, 33).pooled("export", 10, Work.about(0.4), 300, 50)),
 				scenario("long polls after an overload",
 						(node) -> node.connections(1)

@@ -104,6 +104,16 @@ final class Replay {
 		return this;
 	}
 
+	/** Hold back the calls of a period until its end, while their deadlines run. */
+	Replay delay(double from, double to) {
+		this.calls.stream().filter((call) -> call.arrival >= from && call.arrival < to).forEach((call) -> {
+			call.timeout -= to - call.arrival;
+			call.arrival = to;
+		});
+		this.calls.removeIf((call) -> call.timeout <= 0);
+		return this;
+	}
+
 	/** Make the pool 20 times slower for a while. */
 	Replay stall(double from, double to) {
 		return stall(from, to, 20);
@@ -276,9 +286,9 @@ final class Replay {
 
 		private final Path path;
 
-		private final double timeout;
-
 		private final double work;
+
+		private double timeout;
 
 		private double arrival;
 
