@@ -293,10 +293,13 @@ class HiddenQueueTests {
 	@ParameterizedTest
 	@MethodSource("misleading")
 	void futileLimitIsUndoneWithinSevenTimeouts(UnaryOperator<Replay> scenario) {
-		assertThat(replays(true, scenario).map(Replay::rejections)
-			.map((times) -> DoubleStream.of(times).filter((time) -> time > 15).summaryStatistics()))
-			.anyMatch((times) -> times.getCount() > 0)
-			.allMatch((times) -> times.getMax() - times.getMin() < 14);
+		assertThat(replays(true, scenario).map((replay) -> secondsWithRejections(replay, 15)))
+			.anyMatch((seconds) -> seconds > 0)
+			.allMatch((seconds) -> seconds <= 14);
+	}
+
+	private static long secondsWithRejections(Replay replay, double from) {
+		return DoubleStream.of(replay.rejections()).filter((time) -> time > from).map(Math::floor).distinct().count();
 	}
 
 	private static Stream<Replay> replays(boolean limiting, UnaryOperator<Replay> scenario) {
