@@ -67,7 +67,7 @@ final class ProtobufScan {
 			}
 			FieldDescriptor field = (type != null) ? known(type, tag) : null;
 			if (tag != previous) {
-				this.retained += (field == null) ? UNKNOWN_FIELD : field.isRepeated() ? CONTAINER : 0;
+				this.retained += (field != null) ? (field.isRepeated() ? CONTAINER : 0) : UNKNOWN_FIELD;
 			}
 			value(field, tag, depth);
 			previous = tag;
@@ -91,7 +91,7 @@ final class ProtobufScan {
 		}
 		else if (wire != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
 			this.in.skipField(tag);
-			this.retained += (field == null) ? MESSAGE : field.isRepeated() ? size(field) : 0;
+			this.retained += (field != null) ? (field.isRepeated() ? size(field) : 0) : MESSAGE;
 		}
 		else if (field != null && (nested != null || field.isPackable())) {
 			int outer = this.in.pushLimit(this.in.readRawVarint32());
