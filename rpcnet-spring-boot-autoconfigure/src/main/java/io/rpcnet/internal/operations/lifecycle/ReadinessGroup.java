@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroup;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
@@ -58,6 +59,9 @@ public final class ReadinessGroup {
 
 	/** The indicator that was called last. */
 	private volatile String current = "";
+
+	/** Whether the last check has ended with an exception. */
+	private volatile boolean thrown;
 
 	ReadinessGroup(HealthEndpointGroup group, List<HealthContributors> registries) {
 		this.group = group;
@@ -116,11 +120,16 @@ public final class ReadinessGroup {
 		try {
 			Map<String, Status> statuses = new LinkedHashMap<>();
 			this.registries.forEach((registry) -> collect("", registry, statuses));
+			this.thrown = false;
 			return failures(statuses);
 		}
 		catch (Throwable ex) {
 			// The probe responds with 500
-			logger.debug("The health indicator '{}' has failed", this.current, ex);
+			logger.atLevel(this.thrown ? Level.DEBUG : Level.WARN)
+				.setCause(ex)
+				.log("The health indicator '{}' has failed. The node calls it outside of any HTTP request",
+						this.current);
+			this.thrown = true;
 			return List.of(failure(this.current, "throws " + ex.getClass().getSimpleName()));
 		}
 		finally {
