@@ -156,7 +156,8 @@ class HostileBodyTests {
 		String fields = IntStream.range(0, WebVictim.MAX_PAYLOAD / 16)
 			.mapToObj((index) -> "\"n" + index + "\":[],")
 			.collect(Collectors.joining());
-		assertBadRequest(post(server, "{\"item\":" + objects + "}"), "at 'item'");
+		assertThat(post(server, "{\"item\":" + objects + "}").body()).contains("decoded form is too large");
+		assertBadRequest(post(server, "{\"item\":[" + "{},".repeat(10_000) + "{}]}"), "at 'item'");
 		assertBadRequest(post(server, "{" + fields + "\"item\":null}"), "'n0' is unknown");
 		assertThat(post(server, "{\"item\":{" + fields + "\"name\":\"tea\"}}").body()).isEqualTo("3");
 	}
