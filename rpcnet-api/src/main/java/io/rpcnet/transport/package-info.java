@@ -84,6 +84,9 @@
  * long string takes five times its size, or eight times if it is not ASCII.</li>
  * </ul>
  * <p>
+ * Requests of 4 KB to 128 KB count by their size while they wait for a thread, and raw
+ * bytes until their handler has returned. These may take another quarter of the heap.
+ * <p>
  * The estimate omits what constructors and custom deserializers add, and the items that a
  * handler collects or prefetches. Lite messages of protobuf and custom formats are not
  * counted.

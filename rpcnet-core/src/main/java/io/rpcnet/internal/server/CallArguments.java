@@ -10,14 +10,12 @@ import reactor.core.publisher.Flux;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.server.limit.DecodedMemory;
 import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 import io.rpcnet.internal.wire.ArgumentForm;
-import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 /**
@@ -77,9 +75,7 @@ final class CallArguments {
 		Reservation memory = DecodedMemory.OF_PROCESS.tryReserve(codec, values);
 		if (memory == null) {
 			call.recordArgumentsRejected();
-			throw new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
-					"The node has no memory left to decode the request: try again later, or on another node.",
-					NotExecutedException.NO_MEMORY, true, null, null);
+			throw DecodedMemory.exhausted();
 		}
 		call.holdArguments(memory);
 		return memory;

@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
+import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
 import reactor.core.Exceptions;
@@ -18,6 +19,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.server.QueuedCall.HandlerEnd;
+import io.rpcnet.internal.server.limit.DecodedMemory;
 import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.HiddenQueues;
@@ -223,6 +225,19 @@ abstract class RunningCall extends QueuedCall {
 		// An interceptor may invoke the handler more than once
 		release(ARGUMENT_MEMORY.getAndSet(this, memory));
 		releaseMemoryIfDone();
+	}
+
+	/**
+	 * Count a payload by its size, until the memory of its decoded values replaces it.
+	 * @throws RpcException if the node has no memory for it
+	 */
+	final void holdUndecoded(ByteBuf data) {
+		Reservation memory = DecodedMemory.OF_PROCESS.tryReserveUndecoded(data);
+		if (memory == null) {
+			recordHandlerRejected();
+			throw DecodedMemory.exhausted();
+		}
+		holdArguments(memory);
 	}
 
 	/** Keep the memory of an item until {@link #releaseItem()}, at most. */

@@ -30,6 +30,7 @@ import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
+import io.rpcnet.internal.server.limit.DecodedMemory;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -137,6 +138,10 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		}
 		recordRequest(payload.data());
 		begin();
+		// The first payload of a channel may be an item, which the call does not keep
+		if (interaction != Interaction.REQUEST_CHANNEL && DecodedMemory.countsUndecoded(payload.data())) {
+			holdUndecoded(payload.data());
+		}
 		return this.admitted;
 	}
 

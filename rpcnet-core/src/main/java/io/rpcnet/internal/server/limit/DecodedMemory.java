@@ -9,6 +9,8 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.DecodedSize;
+import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
  * The heap that the decoded requests of this process take together. Thread-safe.
@@ -17,6 +19,9 @@ import io.rpcnet.internal.codec.DecodedSize;
  * if its estimate is too high. Small requests may take another sixteenth, so that large
  * ones cannot keep them out. While little is in use, a request reserves its worst case,
  * which saves the time for an estimate.
+ * <p>
+ * Requests that are not decoded, or not yet, count by their size, and may take another
+ * quarter. In the same budget, those in a queue would keep each other from being decoded.
  */
 public final class DecodedMemory {
 
@@ -38,6 +43,8 @@ public final class DecodedMemory {
 
 	private final AtomicLong used = new AtomicLong();
 
+	private final AtomicLong undecoded = new AtomicLong();
+
 	DecodedMemory(long heap) {
 		this.heap = heap;
 	}
@@ -45,6 +52,26 @@ public final class DecodedMemory {
 	/** Return whether a payload needs a reservation. */
 	public static boolean counts(ValueCodec codec, ByteBuf data) {
 		return data.readableBytes() > UNCOUNTED && DecodedSize.supports(codec);
+	}
+
+	/** Return whether a payload counts before it is decoded, and has no other budget. */
+	public static boolean countsUndecoded(ByteBuf data) {
+		return data.readableBytes() > UNCOUNTED && data.readableBytes() <= FrameLimits.FRAGMENT_SIZE;
+	}
+
+	/** Return the failure of a request for which other requests leave too little. */
+	public static RpcException exhausted() {
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
+				"The node has no memory left for the request: try again later, or on another node.",
+				NotExecutedException.NO_MEMORY, true, null, null);
+	}
+
+	/**
+	 * Reserve the memory of a payload that {@link #countsUndecoded}.
+	 * @return the reservation, or null if other requests leave too little
+	 */
+	public @Nullable Reservation tryReserveUndecoded(ByteBuf data) {
+		return tryReserve(this.undecoded, data.readableBytes(), data.readableBytes(), this.heap / 4);
 	}
 
 	/**
@@ -70,8 +97,12 @@ public final class DecodedMemory {
 	}
 
 	@Nullable Reservation tryReserve(long bytes, long retained, long limit) {
-		long before = this.used.getAndUpdate((now) -> (now + bytes <= limit) ? now + bytes : now);
-		return (before + bytes <= limit) ? new Reservation(bytes, retained) : null;
+		return tryReserve(this.used, bytes, retained, limit);
+	}
+
+	private static @Nullable Reservation tryReserve(AtomicLong budget, long bytes, long retained, long limit) {
+		long before = budget.getAndUpdate((now) -> (now + bytes <= limit) ? now + bytes : now);
+		return (before + bytes <= limit) ? new Reservation(budget, bytes, retained) : null;
 	}
 
 	// By the name of the property, callers and gateways recognize an oversized request
@@ -85,17 +116,20 @@ public final class DecodedMemory {
 
 	/** Return the bytes of all reservations. */
 	public long used() {
-		return this.used.get();
+		return this.used.get() + this.undecoded.get();
 	}
 
 	/** The memory of one payload. */
-	public final class Reservation {
+	public static final class Reservation {
+
+		private final AtomicLong budget;
 
 		private final long retained;
 
 		private long bytes;
 
-		private Reservation(long bytes, long retained) {
+		private Reservation(AtomicLong budget, long bytes, long retained) {
+			this.budget = budget;
 			this.bytes = bytes;
 			this.retained = retained;
 		}
@@ -112,7 +146,7 @@ public final class DecodedMemory {
 
 		private synchronized void shrinkTo(long rest) {
 			if (rest < this.bytes) {
-				DecodedMemory.this.used.addAndGet(rest - this.bytes);
+				this.budget.addAndGet(rest - this.bytes);
 				this.bytes = rest;
 			}
 		}

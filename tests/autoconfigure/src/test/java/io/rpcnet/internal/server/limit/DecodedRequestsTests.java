@@ -13,11 +13,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -181,6 +184,25 @@ class DecodedRequestsTests {
 	}
 
 	@Test
+	void rawRequestCountsAndIsRetriedWhileOthersTakeTheMemory() {
+		ByteBuf largest = Unpooled.wrappedBuffer(new byte[100_000]);
+		List<Reservation> others = Stream.generate(() -> memory.tryReserveUndecoded(largest))
+			.takeWhile(Objects::nonNull)
+			.toList();
+		CompletableFuture<Integer> raw = imports.raw(largest.array()).toFuture();
+		try {
+			assertThat(imports.briefRaw(largest.array()).toFuture()).failsWithin(SOON);
+			assertThat(service.begun).hasValue(0);
+		}
+		finally {
+			others.forEach(Reservation::release);
+		}
+		awaitHeld();
+		service.release.complete(1);
+		assertThat(raw).succeedsWithin(SOON);
+	}
+
+	@Test
 	void argumentThatIsNestedTooDeeplyIsInvalid() {
 		Object deep = Stream.<Object>iterate("x", List::of).skip(201).findFirst().orElseThrow();
 		assertStatus(imports.any(deep, Flux.empty()), RpcStatus.INVALID_ARGUMENT);
@@ -278,6 +300,11 @@ class DecodedRequestsTests {
 		@RpcMethod(timeout = "200ms")
 		Mono<Integer> brief(List<Map<String, Integer>> rows);
 
+		Mono<Integer> raw(byte[] bytes);
+
+		@RpcMethod(timeout = "200ms")
+		Mono<Integer> briefRaw(byte[] bytes);
+
 		Flux<Integer> stream(List<Map<String, Integer>> rows);
 
 		Flux<Integer> channel(List<Map<String, Integer>> rows, Flux<String> items);
@@ -319,6 +346,14 @@ class DecodedRequestsTests {
 
 		public Mono<Integer> brief(List<Map<String, Integer>> rows) {
 			return Mono.fromFuture(future(rows));
+		}
+
+		public int raw(byte[] bytes) {
+			return future(List.of()).join();
+		}
+
+		public int briefRaw(byte[] bytes) {
+			return raw(bytes);
 		}
 
 		public Flux<Integer> stream(List<Map<String, Integer>> rows) {
