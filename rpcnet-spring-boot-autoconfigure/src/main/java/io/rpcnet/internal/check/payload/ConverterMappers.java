@@ -86,10 +86,10 @@ record ConverterMappers(List<ObjectMapper> writing, List<ObjectMapper> reading) 
 				return Stream.of(json.getMapper());
 			}
 			// Spring has deprecated its classes for Jackson 2, which all have this method
-			return Stream.ofNullable(ClassUtils.getMethodIfAvailable(codec.getClass(), "getObjectMapper"))
-				.map((getter) -> ReflectionUtils.invokeMethod(getter, codec))
-				.flatMap(Jackson2MixIns::of)
-				.map((mixIns) -> this.rpc.rebuild().mixInOverrides(mixIns).build());
+			Method getter = ClassUtils.getMethodIfAvailable(codec.getClass(), "getObjectMapper");
+			MixInResolver mixIns = (getter != null) ? Jackson2MixIns.of(ReflectionUtils.invokeMethod(getter, codec))
+					: null;
+			return (mixIns != null) ? Stream.of(this.rpc.rebuild().mixInOverrides(mixIns).build()) : Stream.empty();
 		}
 
 	}
@@ -97,11 +97,12 @@ record ConverterMappers(List<ObjectMapper> writing, List<ObjectMapper> reading) 
 	/** Both versions of Jackson share the annotations that hide a property. */
 	private record Jackson2MixIns(Object mapper, Method finder) implements MixInResolver {
 
-		private static Stream<Jackson2MixIns> of(@Nullable Object mapper) {
-			return Stream.ofNullable(mapper)
-				.flatMap((found) -> Stream
-					.ofNullable(ClassUtils.getMethodIfAvailable(found.getClass(), "findMixInClassFor", Class.class))
-					.map((finder) -> new Jackson2MixIns(found, finder)));
+		private static @Nullable MixInResolver of(@Nullable Object mapper) {
+			if (mapper == null) {
+				return null;
+			}
+			Method finder = ClassUtils.getMethodIfAvailable(mapper.getClass(), "findMixInClassFor", Class.class);
+			return (finder != null) ? new Jackson2MixIns(mapper, finder) : null;
 		}
 
 		@Override
