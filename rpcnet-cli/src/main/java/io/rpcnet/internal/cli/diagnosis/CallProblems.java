@@ -195,6 +195,11 @@ final class CallProblems {
 		if (problem.kind() == Kind.GARBAGE_COLLECTION || main.is(Reason.TIMEOUT, Reason.LOST)) {
 			this.graph.largePayloads(main).ifPresent(details::add);
 		}
+		if (problem.kind() == Kind.UNKNOWN && origins.stream().allMatch(this.graph::isLostOnTheWay)
+				&& Lists.sum(origins, (one) -> one.isCurrent() ? one.count : 0) >= Failure.MIN_COUNT) {
+			details.add("Requests or responses may be lost or delayed between the nodes: "
+					+ "check the network, proxies and firewalls, and pauses of both processes");
+		}
 		String victims = victims(origins, caused, edges);
 		if (!victims.isEmpty()) {
 			details.add((ended ? "Affected " : "Affects ") + victims);

@@ -156,14 +156,9 @@ record OriginText(FailureGraph graph, CallerRates rates, List<Failure> origins) 
 		String peers = Lists.names(this.origins, (one) -> one.peer);
 		Problem problem = new Problem(Level.ERROR, Kind.UNKNOWN, Runbook.CALLS, "Calls of %s from %s to %s fail%s",
 				routes(), applications(), peers, outcome());
-		if (!this.origins.stream().allMatch(this.graph::isLostOnTheWay)) {
-			return problem.with("Origin unknown: " + Lists.names(this.origins, this::gap));
-		}
-		Optional<String> large = this.graph.largePayloads(first);
-		Problem lost = problem.with(large.orElse("Few or no such failures are recorded on " + peers));
-		return (large.isPresent() || Lists
-			.sum(this.origins, (one) -> one.isCurrent() ? one.count : 0) < Failure.MIN_COUNT) ? lost : lost.with(
-					"Requests or responses may be lost or delayed between the nodes: check the network, proxies and firewalls, and pauses of both processes");
+		return problem.with(this.origins.stream().allMatch(this.graph::isLostOnTheWay)
+				? "Few or no such failures are recorded on " + peers
+				: "Origin unknown: " + Lists.names(this.origins, this::gap));
 	}
 
 	private String headline(Failure first, Set<Failure> caused) {

@@ -299,14 +299,14 @@ class DiagnosisTests {
 	}
 
 	@Test
-	void largePayloadOfTheCalledNodeIsTheOneCauseOfResponsesThatDoNotArrive() {
+	void largePayloadOfTheCalledNodeIsNamedBeforeTheNetwork() {
 		Json lost = made("a", "b", "TIMEOUT", LATE, 2000);
 		assertThat(of(node("a", lost, lost.with("route", "b.all")),
 				with(node("b"), "'largePayloads': {'b.all': 62914560}"))
-			.lines())
-			.containsSequence("\u2715 Calls of b.all, b.m from a to b fail: 100%, DEADLINE_EXCEEDED",
-					"  b.all has payloads of up to 60 MB, which delay all calls on their connection: send pages or a stream")
-			.noneMatch((line) -> line.contains("network"));
+			.lines()).containsSequence("\u2715 Calls of b.all, b.m from a to b fail: 100%, DEADLINE_EXCEEDED",
+					"  Few or no such failures are recorded on b",
+					"  b.all has payloads of up to 60 MB, which delay all calls on their connection: send pages or a stream",
+					"  Requests or responses may be lost or delayed between the nodes: check the network, proxies and firewalls, and pauses of both processes");
 	}
 
 	@Test
