@@ -41,6 +41,11 @@ public record DecodedSize(long retained, long peak) {
 
 	private static final Map<JacksonCodec, Growth> growths = new ConcurrentReferenceHashMap<>(16, ReferenceType.WEAK);
 
+	/** Return the memory to reserve. Decoding is brief, so it may take twice as much. */
+	public long needed() {
+		return Math.max(this.retained, this.peak / 2);
+	}
+
 	/** Return whether the payloads of a codec can be estimated. */
 	public static boolean supports(ValueCodec codec) {
 		return codec instanceof JacksonCodec || codec instanceof CborValueCodec
@@ -51,21 +56,25 @@ public record DecodedSize(long retained, long peak) {
 	 * Return the most that a payload can take, without looking at its types.
 	 * @param available the memory for which a closer bound is worth a pass over the bytes
 	 */
-	public static long worst(ValueCodec codec, ByteBuf data, long available) {
+	public static DecodedSize worst(ValueCodec codec, ByteBuf data, long available) {
 		ValueCodec typed = (codec instanceof CborValueCodec cbor) ? cbor.jackson() : codec;
 		long bytes = data.readableBytes();
 		if (!(typed instanceof JacksonCodec jackson)) {
-			return USUAL_GROWTH * bytes;
+			return new DecodedSize(USUAL_GROWTH * bytes, USUAL_GROWTH * bytes);
 		}
 		Growth growth = growths.computeIfAbsent(jackson, DecodedSize::growth);
 		long rough = growth.ofByte() * bytes;
-		// Text is copied while it is read
-		long text = (2 + SizeScan.MOST_COPIES) * bytes;
-		if (rough <= available / FEW_REQUESTS || text > available || growth.ofByte() < USUAL_ITEM) {
-			return rough;
+		if (rough <= available / FEW_REQUESTS || withText(0, bytes).needed() > available
+				|| growth.ofByte() < USUAL_ITEM) {
+			return new DecodedSize(rough, rough);
 		}
 		long items = jackson.format.mimeType().equals(PayloadCodecs.JSON) ? jsonItems(data) : CborItems.count(data);
-		return Math.min(rough, growth.ofItem() * items + text);
+		return withText(Math.min(rough, growth.ofItem() * items), bytes);
+	}
+
+	// A character may take two bytes, and text is copied while it is read
+	private static DecodedSize withText(long values, long bytes) {
+		return new DecodedSize(values + 2 * bytes, values + (2 + SizeScan.MOST_COPIES) * bytes);
 	}
 
 	/** Return at least what {@link CborItems#count} returns for the same value. */

@@ -12,6 +12,7 @@ import io.netty.buffer.ByteBufUtil;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import tools.jackson.core.JsonParser;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.exc.StreamReadException;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
@@ -113,10 +114,10 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	}
 
 	JsonParser parser(ByteBuf data) {
-		if (!data.hasArray() && data.readableBytes() > MAX_COPIED_BYTES) {
-			return streamParser(data);
-		}
 		this.check.accept(data);
+		if (!data.hasArray() && data.readableBytes() > MAX_COPIED_BYTES) {
+			return this.mapper.createParser(stream(data));
+		}
 		if (data.hasArray()) {
 			return this.mapper.createParser(data.array(), data.arrayOffset() + data.readerIndex(),
 					data.readableBytes());
@@ -124,11 +125,14 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 		return this.mapper.createParser(ByteBufUtil.getBytes(data));
 	}
 
-	/** Return a parser that does not copy the payload. */
-	JsonParser streamParser(ByteBuf data) {
+	/** Return a parser that neither copies the payload nor looks for repeated keys. */
+	JsonParser scanningParser(ByteBuf data) {
 		this.check.accept(data);
-		InputStream in = new ByteBufInputStream(data.duplicate());
-		return this.mapper.createParser(in);
+		return this.mapper.reader().without(StreamReadFeature.STRICT_DUPLICATE_DETECTION).createParser(stream(data));
+	}
+
+	private static InputStream stream(ByteBuf data) {
+		return new ByteBufInputStream(data.duplicate());
 	}
 
 	/**

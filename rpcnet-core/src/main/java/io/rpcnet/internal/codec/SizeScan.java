@@ -73,7 +73,7 @@ final class SizeScan {
 
 	private static DecodedSize withParser(JacksonCodec codec, ByteBuf data, long limit, boolean sharesKeys) {
 		SizeScan scan = null;
-		try (JsonParser parser = codec.format.streamParser(data)) {
+		try (JsonParser parser = codec.format.scanningParser(data)) {
 			scan = new SizeScan(codec, new ParserTokens(parser, data), limit, sharesKeys);
 			scan.payload();
 		}

@@ -176,7 +176,8 @@ class DecodedSizeTests {
 		for (Type type : List.of(long[].class, listOf(Long.class), listOf(Double.class))) {
 			ValueCodec codec = Format.CBOR.value(type);
 			ByteBuf data = Format.CBOR.value(Object.class).encode(Collections.nCopies(1000, 1));
-			assertThat(DecodedSize.worst(codec, data, 0)).isBetween(retained(codec, data), 40L * data.readableBytes());
+			assertThat(DecodedSize.worst(codec, data, 0).needed()).isBetween(retained(codec, data),
+					40L * data.readableBytes());
 		}
 	}
 
@@ -196,8 +197,17 @@ class DecodedSizeTests {
 	void worstCaseDependsOnTheNumberOfValuesIfMemoryIsShort(Format format) {
 		ValueCodec codec = format.value(listOf(String.class));
 		ByteBuf data = codec.encode(Collections.nCopies(1000, "x".repeat(100)));
-		assertThat(countedWorst(codec, data)).isLessThan(15L * data.readableBytes());
-		assertThat(DecodedSize.worst(codec, data, Long.MAX_VALUE)).isEqualTo(200L * data.readableBytes());
+		assertThat(countedWorst(codec, data)).isLessThan(5L * data.readableBytes());
+		assertThat(DecodedSize.worst(codec, data, Long.MAX_VALUE).needed()).isEqualTo(200L * data.readableBytes());
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void worstCaseOfLongTextCoversItsCopies(Format format) {
+		ValueCodec codec = format.value(String.class);
+		ByteBuf data = codec.encode("x".repeat(1_000_000) + "\u20ac");
+		assertThat(DecodedSize.worst(codec, data, 10L * data.readableBytes()).needed())
+			.isBetween(DecodedSize.of(codec, data, Long.MAX_VALUE).needed(), 5L * data.readableBytes());
 	}
 
 	@Test
@@ -212,7 +222,7 @@ class DecodedSizeTests {
 	}
 
 	private static long countedWorst(ValueCodec codec, ByteBuf data) {
-		return DecodedSize.worst(codec, data, 10L * data.readableBytes());
+		return DecodedSize.worst(codec, data, 10L * data.readableBytes()).retained();
 	}
 
 	private static ByteBuf inFragments(ByteBuf data) {

@@ -146,7 +146,7 @@ class ProtobufJsonTests {
 		ValueCodec list = SERVER.errors().details().format().value(ListValue.class);
 		ByteBuf numbers = buffer("[" + "1,".repeat(9999) + "1]");
 		assertThat(DecodedSize.of(list, numbers, Long.MAX_VALUE).retained()).isBetween(1_000_000L,
-				DecodedSize.worst(list, numbers, 1_000_000));
+				DecodedSize.worst(list, numbers, 1_000_000).needed());
 	}
 
 	private Object decode(String json) {

@@ -78,15 +78,14 @@ public final class DecodedMemory {
 	 */
 	public @Nullable Reservation tryReserve(ValueCodec codec, ByteBuf data) {
 		long sixteenth = this.heap / 16;
-		long worst = DecodedSize.worst(codec, data, sixteenth - this.used.get());
-		Reservation unmeasured = tryReserve(worst, worst, sixteenth);
+		DecodedSize worst = DecodedSize.worst(codec, data, sixteenth - this.used.get());
+		Reservation unmeasured = tryReserve(worst.needed(), worst.retained(), sixteenth);
 		if (unmeasured != null) {
 			return unmeasured;
 		}
 		long limit = 6 * sixteenth;
 		DecodedSize size = DecodedSize.of(codec, data, limit);
-		// Decoding is brief, so it may take twice as much
-		long needed = Math.max(size.retained(), size.peak() / 2);
+		long needed = size.needed();
 		if (needed > limit) {
 			throw tooLarge();
 		}
