@@ -78,8 +78,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 
 	@Override
 	public DefaultFormat withMessages() {
-		return new JacksonPayloadCodec(this.format, new TypeInspector(this.inspector.mapper(), true), this.modules,
-				this.standard);
+		return new JacksonPayloadCodec(this.format, this.inspector.withMessages(), this.modules, this.standard);
 	}
 
 	ObjectMapper mapper() {

@@ -3,7 +3,9 @@ package io.rpcnet.internal.codec;
 import java.lang.reflect.Type;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -28,19 +30,40 @@ import io.rpcnet.internal.codec.jackson.support.Libraries;
 /**
  * Rejects, at startup, types that Jackson would reject during a call or write in a form
  * that no receiver can read. It also checks all types that a type contains, at any depth.
- *
- * @param mapper the mapper of the format
- * @param messages whether protobuf messages may be sent in their JSON form
+ * Thread-safe.
  */
-public record TypeInspector(ObjectMapper mapper, boolean messages) {
+public final class TypeInspector {
 
 	// A generic type can contain itself with new type arguments, without end
 	private static final int MAX_TYPES = 1000;
 
 	private static final String HTTP_RESPONSE = "org.springframework.http.ResponseEntity";
 
+	private final ObjectMapper mapper;
+
+	private final boolean messages;
+
+	/**
+	 * The types that each checked class contains directly. Methods share most classes.
+	 */
+	private final Map<JavaType, Set<JavaType>> contents = new ConcurrentHashMap<>();
+
 	public TypeInspector(ObjectMapper mapper) {
 		this(mapper, false);
+	}
+
+	/**
+	 * Create an inspector.
+	 * @param mapper the mapper of the format
+	 * @param messages whether protobuf messages may be sent in their JSON form
+	 */
+	TypeInspector(ObjectMapper mapper, boolean messages) {
+		this.mapper = mapper;
+		this.messages = messages;
+	}
+
+	TypeInspector withMessages() {
+		return new TypeInspector(this.mapper, true);
 	}
 
 	/**
@@ -80,7 +103,7 @@ public record TypeInspector(ObjectMapper mapper, boolean messages) {
 		inspect(type.getContentType(), seen);
 		type.getBindings().getTypeParameters().forEach((parameter) -> inspect(parameter, seen));
 		if (!raw.isPrimitive() && !raw.isEnum() && !Libraries.contain(raw) && !FileTypes.isFile(raw)) {
-			inspectClass(type, seen);
+			this.contents.computeIfAbsent(type, this::inspectClass).forEach((content) -> inspect(content, seen));
 		}
 	}
 
@@ -94,18 +117,22 @@ public record TypeInspector(ObjectMapper mapper, boolean messages) {
 		}
 	}
 
-	private void inspectClass(JavaType type, Set<JavaType> seen) {
+	/** Check a class, and return the types that it contains directly. */
+	private Set<JavaType> inspectClass(JavaType type) {
+		Set<JavaType> content = new LinkedHashSet<>();
 		AnnotationIntrospector annotations = this.mapper.serializationConfig().getAnnotationIntrospector();
 		for (MapperConfig<?> config : List.of(this.mapper.serializationConfig(), this.mapper.deserializationConfig())) {
 			BeanDescription description = describe(config, type);
 			requireNoClassNames(annotations.findPolymorphicTypeInfo(config, description.getClassInfo()), type);
 			if (!isCustom(annotations, config, description.getClassInfo())) {
-				inspectContent(annotations, config, description, seen);
+				addContent(annotations, config, description, content);
 			}
 		}
 		if (SealedTypes.isNamed(type.getRawClass()) && hasOurNames(annotations, type)) {
-			SealedTypes.forEachPermitted(type.getRawClass(), (subtype) -> inspect(specialized(type, subtype), seen));
+			SealedTypes.forEachPermitted(type.getRawClass(),
+					(subtype) -> content.add(specialized(this.mapper, type, subtype)));
 		}
+		return content;
 	}
 
 	public static BeanDescription describe(MapperConfig<?> config, JavaType type) {
@@ -121,7 +148,7 @@ public record TypeInspector(ObjectMapper mapper, boolean messages) {
 		return config.getSubtypeResolver()
 			.collectAndResolveSubtypesByClass(config, describe(config, type).getClassInfo())
 			.stream()
-			.map((named) -> new TypeInspector(mapper).specialized(type, named.getType()));
+			.map((named) -> specialized(mapper, type, named.getType()));
 	}
 
 	private static boolean isCustom(AnnotationIntrospector annotations, MapperConfig<?> config, Annotated annotated) {
@@ -129,18 +156,18 @@ public record TypeInspector(ObjectMapper mapper, boolean messages) {
 				|| annotations.findDeserializer(config, annotated) != null;
 	}
 
-	private void inspectContent(AnnotationIntrospector annotations, MapperConfig<?> config, BeanDescription description,
-			Set<JavaType> seen) {
+	private static void addContent(AnnotationIntrospector annotations, MapperConfig<?> config,
+			BeanDescription description, Set<JavaType> content) {
 		AnnotatedMember value = description.findJsonValueAccessor();
 		if (value != null) {
-			inspect(value.getType(), seen);
+			content.add(value.getType());
 			return;
 		}
 		for (BeanPropertyDefinition property : properties(description)) {
 			AnnotatedMember member = property.getPrimaryMember();
 			if (member != null && !isCustom(annotations, config, member)) {
 				requireNoClassNames(annotations.findPolymorphicTypeInfo(config, member), description.getType());
-				inspect(property.getPrimaryType(), seen);
+				content.add(property.getPrimaryType());
 			}
 		}
 	}
@@ -172,13 +199,13 @@ public record TypeInspector(ObjectMapper mapper, boolean messages) {
 		return SealedTypes.NAMED.equals(info);
 	}
 
-	private JavaType specialized(JavaType base, Class<?> subtype) {
+	private static JavaType specialized(ObjectMapper mapper, JavaType base, Class<?> subtype) {
 		try {
-			return this.mapper.getTypeFactory().constructSpecializedType(base, subtype);
+			return mapper.getTypeFactory().constructSpecializedType(base, subtype);
 		}
 		catch (IllegalArgumentException ex) {
 			// The type parameters differ, so no value of the declared type has this class
-			return this.mapper.constructType(subtype);
+			return mapper.constructType(subtype);
 		}
 	}
 

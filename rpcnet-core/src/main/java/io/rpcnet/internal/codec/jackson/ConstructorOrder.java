@@ -1,14 +1,20 @@
 package io.rpcnet.internal.codec.jackson;
 
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ConcurrentReferenceHashMap.ReferenceType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.json.JsonMapper;
+
+import io.rpcnet.internal.contract.Supertypes;
 
 /**
  * Keeps Jackson's order of properties for a class that is read through its no-argument
@@ -17,6 +23,10 @@ import tools.jackson.databind.json.JsonMapper;
  * order in which setters run.
  */
 final class ConstructorOrder {
+
+	/** By the classes and mix-ins whose annotations determine the order. */
+	private static final Map<List<Class<?>>, List<String>> orders = new ConcurrentReferenceHashMap<>(16,
+			ReferenceType.WEAK);
 
 	private ConstructorOrder() {
 	}
@@ -32,6 +42,15 @@ final class ConstructorOrder {
 				|| KotlinDetector.isKotlinType(type.getRawType())) {
 			return null;
 		}
+		// Jackson asks about ten times for each class
+		List<Class<?>> sources = Supertypes.all(type.getRawType())
+			.flatMap((each) -> Stream.concat(Stream.of(each), Stream.ofNullable(config.findMixInClassFor(each))))
+			.toList();
+		List<String> order = orders.computeIfAbsent(sources, (key) -> upToLastParameter(type));
+		return order.isEmpty() ? null : order.toArray(String[]::new);
+	}
+
+	private static List<String> upToLastParameter(AnnotatedClass type) {
 		List<BeanPropertyDefinition> properties = Unrestricted.CONFIG.classIntrospectorInstance()
 			.introspectForDeserialization(type.getType(), type)
 			.findProperties();
@@ -39,8 +58,7 @@ final class ConstructorOrder {
 		while (end > 0 && !properties.get(end - 1).hasConstructorParameter()) {
 			end--;
 		}
-		return (end > 0) ? properties.stream().limit(end).map(BeanPropertyDefinition::getName).toArray(String[]::new)
-				: null;
+		return properties.stream().limit(end).map(BeanPropertyDefinition::getName).toList();
 	}
 
 	/** Jackson's own choice of constructors. Most applications never need it. */

@@ -5,11 +5,14 @@ import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.PotentialCreator;
+
+import io.rpcnet.internal.contract.Supertypes;
 
 /**
  * Finds the constructor that takes all properties of a class, as the canonical one of a
@@ -30,7 +33,7 @@ final class FullestConstructor {
 	 * name of a field and no other constructor has as many; otherwise null
 	 */
 	static @Nullable PotentialCreator find(MapperConfig<?> config, List<PotentialCreator> constructors, boolean empty) {
-		if (constructors.isEmpty() || (constructors.size() == 1 && !empty)) {
+		if (constructors.isEmpty() || (empty ? !hasFinalField(constructors.get(0)) : constructors.size() == 1)) {
 			return null;
 		}
 		List<PotentialCreator> full = constructors.stream()
@@ -40,6 +43,13 @@ final class FullestConstructor {
 			.toList();
 		boolean unique = !full.isEmpty() && (full.size() == 1 || full.get(0).paramCount() > full.get(1).paramCount());
 		return (unique && (!empty || setsFinalField(full.get(0)))) ? full.get(0) : null;
+	}
+
+	// Takes much less time than finding the names of the parameters
+	private static boolean hasFinalField(PotentialCreator constructor) {
+		return Supertypes.classes(constructor.creator().getDeclaringClass())
+			.flatMap((type) -> Stream.of(type.getDeclaredFields()))
+			.anyMatch((field) -> FieldNames.isContent(field) && Modifier.isFinal(field.getModifiers()));
 	}
 
 	private static boolean isOfFields(PotentialCreator constructor) {

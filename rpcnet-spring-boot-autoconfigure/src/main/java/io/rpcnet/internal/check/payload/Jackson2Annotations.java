@@ -5,8 +5,10 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -62,6 +64,8 @@ final class Jackson2Annotations {
 
 	private final Set<List<?>> seen = new HashSet<>();
 
+	private final Map<ObjectMapper, TypeInspector> inspectors = new HashMap<>();
+
 	/**
 	 * Create a check.
 	 * @param applicable whether the application has a mapper of Jackson 2, with which a
@@ -103,7 +107,7 @@ final class Jackson2Annotations {
 
 	private void checkContent(JavaType declared, Payload payload, List<Finding> findings) {
 		ObjectMapper mapper = payload.mapper().get();
-		for (JavaType type : new TypeInspector(mapper).inspect(declared)) {
+		for (JavaType type : this.inspectors.computeIfAbsent(mapper, TypeInspector::new).inspect(declared)) {
 			Class<?> raw = type.getRawClass();
 			if (isOfApplication(raw) && this.seen.add(List.of(raw, payload.sent()))) {
 				check(raw,
