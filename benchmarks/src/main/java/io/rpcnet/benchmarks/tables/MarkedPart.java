@@ -14,8 +14,10 @@ import java.util.List;
  */
 record MarkedPart(Path file, String begin, String end) {
 
+	static final String BEGIN = "<!-- performance-tables: ";
+
 	static MarkedPart inMarkdown(Path file, String name) {
-		return new MarkedPart(file, "<!-- performance-tables: " + name + " -->\n", "<!-- end: " + name + " -->\n");
+		return new MarkedPart(file, BEGIN + name + " -->\n", "<!-- end: " + name + " -->\n");
 	}
 
 	/**

@@ -63,7 +63,8 @@ public final class PerformanceTables {
 	}
 
 	private static List<String> write(Source source, Run run, Path repository) throws IOException {
-		String markdown = ResultTables.markdown(run, source.tables().apply(run));
+		String introduction = Files.readString(repository.resolve(RESULTS)).split(MarkedPart.BEGIN, 2)[0];
+		String markdown = ResultTables.markdown(run, source.tables().apply(run), introduction);
 		if (!run.problems().isEmpty()) {
 			return run.problems();
 		}

@@ -32,31 +32,24 @@ final class ResultTables {
 
 	/**
 	 * Render tables below a line that describes their run. Empty tables are omitted.
+	 * @param introduction the text before all tables. The line omits a processor that it
+	 * names
 	 */
-	static String markdown(Run run, List<Table> tables) {
+	static String markdown(Run run, List<Table> tables, String introduction) {
 		String rendered = tables.stream()
 			.filter((table) -> !table.isEmpty())
 			.map((table) -> table.markdown() + "\n")
 			.collect(Collectors.joining());
-		return "\n" + caption(run.root()) + "\n\n" + rendered;
+		return "\n" + caption(run.root(), introduction) + "\n\n" + rendered;
 	}
 
-	private static String caption(JsonNode root) {
-		JsonNode machine = root.path("machine");
-		List<String> state = new ArrayList<>();
-		state.add(machine.path("processor").asString());
-		int processors = machine.path("processors").asInt();
-		String pinned = root.path("pinned").asBoolean(false) ? " (one for each JVM)" : "";
-		state.add(processors + ((processors == 1) ? " processor" : " processors") + pinned);
-		state.add(machine.path("system").asString());
-		state.add("CPU use " + Table.number(machine.path("cpuPercentAtStart"), "%.0f%%") + " before");
-		if (machine.has("stealPercent")) {
-			state.add("steal time " + Table.number(machine.path("stealPercent"), "%.0f%%"));
-		}
-		String jdk = root.path("jvm").path("version").asString();
-		String commit = root.path("versions").path("rpcnet").asString();
-		String day = root.path("when").asString().substring(0, 10);
-		return "_%s; JDK %s; %scommit %s, %s_".formatted(String.join(", ", state), jdk, rounds(root), commit, day);
+	private static String caption(JsonNode root, String introduction) {
+		String processor = root.path("machine").path("processor").asString();
+		int count = root.path("machine").path("processors").asInt();
+		return "_%s%d %s%s; JDK %s%s_".formatted(introduction.contains(processor) ? "" : processor + ", ", count,
+				(count == 1) ? "processor" : "processors",
+				root.path("pinned").asBoolean(false) ? " (one for each JVM)" : "",
+				root.path("jvm").path("version").asString().replaceFirst("\\D.*", ""), rounds(root));
 	}
 
 	private static String rounds(JsonNode root) {
@@ -66,7 +59,7 @@ final class ResultTables {
 		JsonNode seconds = root.path(root.has("secondsPerLoad") ? "secondsPerLoad" : "secondsPerRound");
 		String duration = seconds.isNumber() ? Table.number(seconds, " of %.0f s") : "";
 		int rounds = root.path("rounds").asInt();
-		return rounds + ((rounds == 1) ? " round" : " rounds") + duration + "; ";
+		return "; " + rounds + ((rounds == 1) ? " round" : " rounds") + duration;
 	}
 
 	static List<Table> sideBySide(Run run) {

@@ -66,9 +66,18 @@ class PerformanceTablesTests {
 	void whenRunIsValidThenResultsShowItsPinningButNoEarlierCommit() throws IOException {
 		this.rounds.put("rpcnet@d319dc4b:record:1", new double[] { 1 });
 		assertThat(publish("side-by-side-watching")).isEmpty();
-		assertThat(read(PerformanceTables.RESULTS)).contains("2 processors (one for each JVM)", "6 rounds of 2 s")
+		assertThat(read(PerformanceTables.RESULTS))
+			.contains("_Z80, 2 processors (one for each JVM); JDK 17; 6 rounds of 2 s_")
 			.contains("| record, 1 in flight | `rpcnet` | 0.50 (0.40–0.70) |\n")
 			.doesNotContain(old("side-by-side-watching"), "d319dc4b");
+	}
+
+	@Test
+	void processorOfTheIntroductionIsNotRepeated() throws IOException {
+		Files.writeString(this.directory.resolve(PerformanceTables.RESULTS),
+				"On a Z80\n" + read(PerformanceTables.RESULTS));
+		assertThat(publish("side-by-side")).isEmpty();
+		assertThat(read(PerformanceTables.RESULTS)).containsOnlyOnce("Z80").contains("_2 processors");
 	}
 
 	@Test
