@@ -5,9 +5,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.text.NumberFormat;
 import java.util.List;
-import java.util.Locale;
 
 import org.junit.jupiter.api.Test;
 
@@ -64,7 +62,7 @@ class HeadlineFiguresTests {
 	}
 
 	private static String text(BigDecimal figure) {
-		return NumberFormat.getInstance(Locale.US).format(figure.round(new MathContext(2)));
+		return figure.round(new MathContext(2)).toPlainString();
 	}
 
 	private static String read(String file) throws IOException {
