@@ -80,10 +80,8 @@ public final class FrameSender {
 
 	private boolean written;
 
-	/** What was at the head of the channel's queue at the last check, or null. */
-	private @Nullable Object head;
-
-	private long headProgress;
+	/** The head of the channel's queue at the last check of an upload. */
+	private QueueHead head = QueueHead.EMPTY;
 
 	private @Nullable ByteBuf last;
 
@@ -448,14 +446,14 @@ public final class FrameSender {
 	 * @return whether what is sent now would only wait behind other bytes
 	 */
 	public boolean pollUploadProgress() {
+		QueueHead before = this.head;
+		this.head = head();
+		return before.hasMovedTo(this.head) || this.pacer.isUnderWay();
+	}
+
+	QueueHead head() {
 		ChannelOutboundBuffer buffer = this.channel.unsafe().outboundBuffer();
-		Object before = this.head;
-		long progressBefore = this.headProgress;
-		this.head = (buffer != null) ? buffer.current() : null;
-		this.headProgress = (buffer != null) ? buffer.currentProgress() : 0;
-		boolean taken = before != null && this.head != null
-				&& (before != this.head || progressBefore != this.headProgress);
-		return taken || this.pacer.isUnderWay();
+		return (buffer != null) ? new QueueHead(buffer.current(), buffer.currentProgress()) : QueueHead.EMPTY;
 	}
 
 	/**

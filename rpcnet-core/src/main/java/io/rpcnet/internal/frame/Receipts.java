@@ -124,9 +124,11 @@ public final class Receipts {
 		if (this.started && !this.watchingBacklog && sender.isBacklogged()) {
 			this.watchingBacklog = true;
 			long unsent = sender.unsent();
+			QueueHead head = sender.head();
 			this.connection.timer().schedule(() -> {
 				this.watchingBacklog = false;
-				if (sender.unsent() < unsent) {
+				// Responses may be added faster than the peer takes them
+				if (sender.unsent() < unsent || head.hasMovedTo(sender.head())) {
 					recordProgress();
 				}
 				watchBacklog();

@@ -129,7 +129,9 @@ class HonestLoadTests {
 	void slowDownloadIsNoSilence() throws IOException {
 		RSocket client = connect(LIFETIME);
 		this.link.setBandwidth(128 * KB);
-		assertThat(download(client, 4, 100 * KB)).isEqualTo(4);
+		Flux<Payload> responses = Flux.range(0, 4)
+			.flatMap((i) -> client.requestResponse(DefaultPayload.create("#" + 100 * KB)));
+		assertThat(responses.count().block(SOON)).isEqualTo(4);
 		assertOpen(client);
 		assertThat(this.unresponsive).isFalse();
 	}
@@ -137,9 +139,13 @@ class HonestLoadTests {
 	@Test
 	@Tag("slow")
 	void serverThatPausesReadingKeepsAClientThatReads() throws IOException {
-		RSocket client = connect(LIFETIME);
+		// The operating system takes over a megabyte at a time, so progress shows seldom
+		RSocket client = connect(LIFETIME.multipliedBy(2));
 		this.link.setBandwidth(8 * 1024 * KB);
-		assertThat(download(client, 600, 100 * KB)).isEqualTo(600);
+		// The backlog grows for longer than the lifetime, and takes as long to shrink
+		Flux<Payload> responses = Flux.range(0, 1000)
+			.flatMap((i) -> client.requestResponse(DefaultPayload.create(7 * i + " ms #" + 100 * KB)), 1000);
+		assertThat(responses.count().block(SOON)).isEqualTo(1000);
 		assertOpen(client);
 	}
 
@@ -232,13 +238,6 @@ class HonestLoadTests {
 			return true;
 		});
 		return client;
-	}
-
-	private static long download(RSocket client, int count, int size) {
-		return Flux.range(0, count)
-			.flatMap((i) -> client.requestResponse(DefaultPayload.create("#" + size)), count)
-			.count()
-			.block(SOON);
 	}
 
 	private int uploaded() {
