@@ -1,6 +1,8 @@
 package io.rpcnet.internal.codec;
 
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
 
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
@@ -10,7 +12,10 @@ import com.google.protobuf.MessageLite;
 import com.google.protobuf.WireFormat;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
+import io.netty.util.collection.IntObjectHashMap;
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ConcurrentReferenceHashMap;
+import org.springframework.util.ConcurrentReferenceHashMap.ReferenceType;
 
 /**
  * Adds up the {@link DecodedSize} of one protobuf message. It needs descriptors, which
@@ -23,6 +28,8 @@ final class ProtobufScan {
 	/** Protobuf rejects deeper messages. */
 	private static final int MAX_DEPTH = 100;
 
+	private static final int WIRE_TYPE_BITS = 3;
+
 	private static final int MESSAGE = 28;
 
 	private static final int FIELD = 5;
@@ -32,6 +39,11 @@ final class ProtobufScan {
 
 	/** The lists in which protobuf keeps a field that the class does not have. */
 	private static final int UNKNOWN_FIELD = 150;
+
+	/** A group that the class does not have. */
+	private static final Layout UNKNOWN = new Layout(MESSAGE, new IntObjectHashMap<>());
+
+	private static final Map<Descriptor, Layout> layouts = new ConcurrentReferenceHashMap<>(16, ReferenceType.WEAK);
 
 	private final CodedInputStream in;
 
@@ -48,7 +60,8 @@ final class ProtobufScan {
 	static DecodedSize estimate(MessageLite type, ByteBuf data, long limit) {
 		ProtobufScan scan = new ProtobufScan(data, limit);
 		try {
-			scan.message(((Message) type).getDescriptorForType(), 0);
+			scan.message(layouts.computeIfAbsent(((Message) type).getDescriptorForType(),
+					(root) -> layout(root, new HashMap<>())), 0);
 		}
 		catch (IOException ex) {
 			// Decoding fails at the same place, and reports the defect
@@ -57,43 +70,34 @@ final class ProtobufScan {
 		return new DecodedSize(scan.retained, scan.retained + 2L * data.readableBytes());
 	}
 
-	private void message(@Nullable Descriptor type, int depth) throws IOException {
-		this.retained += MESSAGE + ((type != null) ? FIELD * type.getFields().size() : 0);
+	private void message(Layout type, int depth) throws IOException {
+		this.retained += type.size();
 		int previous = 0;
 		while (this.retained <= this.limit && depth <= MAX_DEPTH) {
 			int tag = this.in.readTag();
 			if (tag == 0 || WireFormat.getTagWireType(tag) == WireFormat.WIRETYPE_END_GROUP) {
 				return;
 			}
-			FieldDescriptor field = (type != null) ? known(type, tag) : null;
+			Field field = type.fields().get(tag);
 			if (tag != previous) {
-				this.retained += (field != null) ? (field.isRepeated() ? CONTAINER : 0) : UNKNOWN_FIELD;
+				this.retained += (field != null) ? field.list() : UNKNOWN_FIELD;
 			}
 			value(field, tag, depth);
 			previous = tag;
 		}
 	}
 
-	// Protobuf treats a field with another wire type as unknown
-	private static @Nullable FieldDescriptor known(Descriptor type, int tag) {
-		FieldDescriptor field = type.findFieldByNumber(WireFormat.getTagFieldNumber(tag));
+	private void value(@Nullable Field field, int tag, int depth) throws IOException {
 		int wire = WireFormat.getTagWireType(tag);
-		return (field != null && (wire == field.getLiteType().getWireType()
-				|| (wire == WireFormat.WIRETYPE_LENGTH_DELIMITED && field.isPackable()))) ? field : null;
-	}
-
-	private void value(@Nullable FieldDescriptor field, int tag, int depth) throws IOException {
-		int wire = WireFormat.getTagWireType(tag);
-		Descriptor nested = (field != null && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE)
-				? field.getMessageType() : null;
+		Layout nested = (field != null) ? field.nested() : null;
 		if (wire == WireFormat.WIRETYPE_START_GROUP) {
-			message(nested, depth + 1);
+			message((nested != null) ? nested : UNKNOWN, depth + 1);
 		}
 		else if (wire != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
 			this.in.skipField(tag);
-			this.retained += (field != null) ? (field.isRepeated() ? size(field) : 0) : MESSAGE;
+			this.retained += (field != null) ? field.element() : MESSAGE;
 		}
-		else if (field != null && (nested != null || field.isPackable())) {
+		else if (field != null && (nested != null || field.wireType() != wire)) {
 			int outer = this.in.pushLimit(this.in.readRawVarint32());
 			if (nested != null) {
 				message(nested, depth + 1);
@@ -110,11 +114,31 @@ final class ProtobufScan {
 		}
 	}
 
-	private void packed(FieldDescriptor field) throws IOException {
+	private void packed(Field field) throws IOException {
 		while (!this.in.isAtEnd()) {
-			this.in.skipField(field.getLiteType().getWireType());
-			this.retained += size(field);
+			this.in.skipField(field.wireType());
+			this.retained += field.element();
 		}
+	}
+
+	// A type may contain itself
+	private static Layout layout(Descriptor type, Map<Descriptor, Layout> begun) {
+		Layout layout = new Layout(MESSAGE + FIELD * type.getFields().size(), new IntObjectHashMap<>());
+		Layout known = begun.putIfAbsent(type, layout);
+		if (known != null) {
+			return known;
+		}
+		for (FieldDescriptor each : type.getFields()) {
+			boolean nested = each.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
+			Field field = new Field(each.getLiteType().getWireType(), each.isRepeated() ? CONTAINER : 0,
+					each.isRepeated() ? size(each) : 0, nested ? layout(each.getMessageType(), begun) : null);
+			int number = each.getNumber() << WIRE_TYPE_BITS;
+			layout.fields().put(number | field.wireType(), field);
+			if (each.isPackable()) {
+				layout.fields().put(number | WireFormat.WIRETYPE_LENGTH_DELIMITED, field);
+			}
+		}
+		return layout;
 	}
 
 	private static int size(FieldDescriptor element) {
@@ -123,6 +147,27 @@ final class ProtobufScan {
 			case LONG, DOUBLE -> Long.BYTES;
 			default -> Integer.BYTES;
 		};
+	}
+
+	/**
+	 * What the scan needs of a descriptor, which is too slow to ask for each value.
+	 *
+	 * @param size the size of a message without its content
+	 * @param fields by tag, because protobuf treats a field with another wire type as
+	 * unknown
+	 */
+	private record Layout(int size, IntObjectHashMap<Field> fields) {
+	}
+
+	/**
+	 * A known field.
+	 *
+	 * @param wireType that of one value, even if values are packed
+	 * @param list the size of its list, or 0 unless it is repeated
+	 * @param element the size of a number in that list
+	 * @param nested the type of its messages, or null
+	 */
+	private record Field(int wireType, int list, int element, @Nullable Layout nested) {
 	}
 
 }
