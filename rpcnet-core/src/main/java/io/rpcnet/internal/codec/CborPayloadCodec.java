@@ -80,7 +80,7 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 			// Jackson has been loaded if any type so far was not plain
 			listener.declared(
 					new Payload(route, type, null, view, client, sent, this.knowsPlainTypes && !this.jackson.isMade(),
-							this.application, () -> this.jackson.get().mapper()));
+							this.application, () -> this.jackson.get().inspector()));
 		}
 	}
 

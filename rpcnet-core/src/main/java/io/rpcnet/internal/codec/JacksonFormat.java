@@ -73,10 +73,11 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 		}
 		Class<?> view = this.names.result() ? this.names.view(0) : null;
 		// The details of an error may be of a class that no contract declares
-		return UndeclaredClasses.guard(writer, this.names.method() != null,
-				(type, actual) -> listener
-					.objection(new Payload(this.names.route(), type, (actual != type) ? actual : null, view,
-							this.names.client(), true, false, this.application, () -> this.mapper)));
+		return UndeclaredClasses
+			.guard(writer, this.names.method() != null,
+					(type, actual) -> listener.objection(new Payload(this.names.route(), type,
+							(actual != type) ? actual : null, view, this.names.client(), true, false, this.application,
+							() -> new TypeInspector(this.mapper))));
 	}
 
 	/** Return the reader of the value with an index in the payload. */

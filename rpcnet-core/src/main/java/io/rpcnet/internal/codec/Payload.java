@@ -19,9 +19,15 @@ import tools.jackson.databind.ObjectMapper;
  * @param plain whether the type is known to contain only scalars, collections and records
  * without annotations, which RpcNet handles without Jackson
  * @param application the application's configuration
- * @param mapper returns RpcNet's mapper, which loads Jackson if the type is plain
+ * @param inspector returns the inspector of the format, which loads Jackson if the type
+ * is plain
  */
 public record Payload(String route, Type type, @Nullable Class<?> subclass, @Nullable Class<?> view, boolean client,
-		boolean sent, boolean plain, ApplicationJackson application, Supplier<ObjectMapper> mapper) {
+		boolean sent, boolean plain, ApplicationJackson application, Supplier<TypeInspector> inspector) {
+
+	/** Return RpcNet's mapper, which loads Jackson if the type is plain. */
+	public ObjectMapper mapper() {
+		return this.inspector.get().mapper();
+	}
 
 }

@@ -62,6 +62,10 @@ public final class TypeInspector {
 		this.messages = messages;
 	}
 
+	ObjectMapper mapper() {
+		return this.mapper;
+	}
+
 	TypeInspector withMessages() {
 		return new TypeInspector(this.mapper, true);
 	}

@@ -1,7 +1,10 @@
 package io.rpcnet.internal.contract;
 
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Lists a type together with its supertypes.
@@ -24,6 +27,11 @@ public final class Supertypes {
 		return classes(type).filter((each) -> each != Object.class)
 			.flatMap((each) -> Stream.concat(Stream.of(each), Stream.of(each.getInterfaces()).flatMap(Supertypes::all)))
 			.distinct();
+	}
+
+	/** Return {@link #all} types, each followed by its Jackson mix-in if it has one. */
+	public static Stream<Class<?>> withMixIns(Class<?> type, Function<Class<?>, @Nullable Class<?>> mixIns) {
+		return all(type).flatMap((each) -> Stream.concat(Stream.of(each), Stream.ofNullable(mixIns.apply(each))));
 	}
 
 }

@@ -2,7 +2,6 @@ package io.rpcnet.internal.codec.jackson;
 
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
@@ -43,9 +42,7 @@ final class ConstructorOrder {
 			return null;
 		}
 		// Jackson asks about ten times for each class
-		List<Class<?>> sources = Supertypes.all(type.getRawType())
-			.flatMap((each) -> Stream.concat(Stream.of(each), Stream.ofNullable(config.findMixInClassFor(each))))
-			.toList();
+		List<Class<?>> sources = Supertypes.withMixIns(type.getRawType(), config::findMixInClassFor).toList();
 		List<String> order = orders.computeIfAbsent(sources, (key) -> upToLastParameter(type));
 		return order.isEmpty() ? null : order.toArray(String[]::new);
 	}

@@ -75,7 +75,7 @@ final class HiddenFields {
 	HiddenFields(Payload any, ConverterMappers converters) {
 		ApplicationJackson application = any.application();
 		ObjectMapper bean = application.httpMapper();
-		this.rpc = any.mapper().get();
+		this.rpc = any.mapper();
 		this.http = (bean != null) ? bean : application.withModuleBeans(this.rpc);
 		this.converters = converters;
 		this.appliesViews = application.appliesViews();

@@ -5,10 +5,8 @@ import java.io.IOException;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -64,8 +62,6 @@ final class Jackson2Annotations {
 
 	private final Set<List<?>> seen = new HashSet<>();
 
-	private final Map<ObjectMapper, TypeInspector> inspectors = new HashMap<>();
-
 	/**
 	 * Create a check.
 	 * @param applicable whether the application has a mapper of Jackson 2, with which a
@@ -83,7 +79,7 @@ final class Jackson2Annotations {
 				checkPlain(ResolvableType.forType(payload.type()), payload, findings);
 			}
 			else {
-				checkContent(payload.mapper().get().constructType(payload.type()), payload, findings);
+				checkContent(payload.mapper().constructType(payload.type()), payload, findings);
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
@@ -106,15 +102,12 @@ final class Jackson2Annotations {
 	}
 
 	private void checkContent(JavaType declared, Payload payload, List<Finding> findings) {
-		ObjectMapper mapper = payload.mapper().get();
-		for (JavaType type : this.inspectors.computeIfAbsent(mapper, TypeInspector::new).inspect(declared)) {
+		ObjectMapper mapper = payload.mapper();
+		for (JavaType type : payload.inspector().get().inspect(declared)) {
 			Class<?> raw = type.getRawClass();
 			if (isOfApplication(raw) && this.seen.add(List.of(raw, payload.sent()))) {
-				check(raw,
-						Supertypes.all(raw)
-							.flatMap((each) -> Stream.concat(Stream.of(each),
-									Stream.ofNullable(mapper.serializationConfig().findMixInClassFor(each)))),
-						payload, findings);
+				check(raw, Supertypes.withMixIns(raw, mapper.serializationConfig()::findMixInClassFor), payload,
+						findings);
 				TypeInspector.subtypes(mapper, type).forEach((subtype) -> checkContent(subtype, payload, findings));
 			}
 		}

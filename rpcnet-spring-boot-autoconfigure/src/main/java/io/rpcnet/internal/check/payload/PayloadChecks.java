@@ -150,7 +150,7 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 			this.findings.addAll(this.jackson2.check(payload));
 			if (needsJackson(payload)) {
 				if (this.lostContent == null) {
-					this.lostContent = new LostContent(payload.mapper().get());
+					this.lostContent = new LostContent(payload.mapper());
 				}
 				this.findings.addAll(this.lostContent.check(payload));
 			}

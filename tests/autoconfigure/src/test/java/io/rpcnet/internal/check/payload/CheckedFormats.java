@@ -16,6 +16,7 @@ import io.rpcnet.internal.codec.ApplicationJacksonFactory;
 import io.rpcnet.internal.codec.MethodCodecs;
 import io.rpcnet.internal.codec.Payload;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.codec.TypeInspector;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.JsonViews;
 import io.rpcnet.internal.contract.ListedErrors;
@@ -52,7 +53,7 @@ final class CheckedFormats {
 		for (Type type : types) {
 			Stream.of(true, false)
 				.forEach((sent) -> application.checks.declared(new Payload("Shop.echo", type, null, null, true, sent,
-						false, ApplicationJackson.none(), () -> mapper)));
+						false, ApplicationJackson.none(), () -> new TypeInspector(mapper))));
 		}
 		return application.start();
 	}
