@@ -88,12 +88,14 @@ class ServicesPageIT {
 	void nodeThatIsNotReadyIsAProblem() {
 		AvailabilityChangeEvent.publish(shop.node("stock"), ReadinessState.REFUSING_TRAFFIC);
 		try {
-			await(() -> assertThat(browser.text()).contains("stock is not ready"));
+			await(() -> assertThat(browser.text()).contains("stock is not ready",
+					"No node of shop.Stock is available to orders"));
 		}
 		finally {
 			AvailabilityChangeEvent.publish(shop.node("stock"), ReadinessState.ACCEPTING_TRAFFIC);
 		}
-		await(() -> assertThat(browser.text()).doesNotContain("not ready"));
+		await(() -> assertThat(browser.text()).doesNotContain("stock is not ready"));
+		awaitNoProblems();
 	}
 
 	@Test
@@ -244,7 +246,7 @@ class ServicesPageIT {
 		}
 		finally {
 			stock.broken = false;
-			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> texts("#problems li").isEmpty());
+			awaitNoProblems();
 		}
 	}
 
@@ -453,6 +455,11 @@ class ServicesPageIT {
 		await(() -> assertThat(texts("#flows tr")).filteredOn((row) -> !row.equals("webstock0"))
 			.satisfiesExactly((row) -> assertThat(row).matches("ordersstock[4-6].*"),
 					(row) -> assertThat(row).matches("weborders[4-6].*")));
+	}
+
+	// Failed calls keep their note for about a minute
+	private static void awaitNoProblems() {
+		Awaitility.await().atMost(Duration.ofMinutes(2)).until(() -> texts("#problems li").isEmpty());
 	}
 
 	private static void choose(String contract, String method) throws Exception {
