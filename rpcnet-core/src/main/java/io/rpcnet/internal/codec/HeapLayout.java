@@ -112,7 +112,7 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 	// message
 	private static HeapLayout ofMessage(JavaType type) {
 		long object = 2 * TREE_VALUE + (long) Long.BYTES * ProtobufJson.mostFields(type.getRawClass());
-		return new HeapLayout(Kind.MAP, TREE_VALUE, 0, 2 * HASH_ENTRY, type, Map.of(),
+		return new HeapLayout(Kind.MESSAGE, TREE_VALUE, 0, 2 * HASH_ENTRY, type, Map.of(),
 				new FieldDefaults(object, 1, List.of()));
 	}
 
@@ -200,6 +200,9 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 
 		/** A map. */
 		MAP,
+
+		/** A protobuf message in JSON, which is read as a tree and then parsed again. */
+		MESSAGE,
 
 		/** A class with properties. */
 		BEAN,

@@ -96,8 +96,8 @@ final class ProtobufPayloadCodec implements DefaultFormat {
 						: parser.parseFrom(new ByteBufInputStream(data.duplicate()));
 			}
 			catch (InvalidProtocolBufferException ex) {
-				throw new RpcException(RpcStatus.INVALID_ARGUMENT,
-						"The payload is not a valid %s in %s.".formatted(this.name, PayloadCodecs.PROTOBUF), ex);
+				throw new RpcException(RpcStatus.INVALID_ARGUMENT, "The payload is not a valid %s in %s: %s"
+					.formatted(this.name, PayloadCodecs.PROTOBUF, ex.getMessage()), ex);
 			}
 		}
 

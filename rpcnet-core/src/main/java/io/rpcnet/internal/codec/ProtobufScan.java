@@ -45,13 +45,22 @@ final class ProtobufScan {
 
 	private static final Map<Descriptor, Layout> layouts = new ConcurrentReferenceHashMap<>(16, ReferenceType.WEAK);
 
+	private final ByteBuf data;
+
 	private final CodedInputStream in;
 
 	private final long limit;
 
 	private long retained;
 
+	/** The largest buffer in which a value is collected. */
+	private long buffer;
+
+	/** The lists of numbers in the current element of a list of messages. */
+	private long numbers;
+
 	private ProtobufScan(ByteBuf data, long limit) {
+		this.data = data;
 		this.in = CodedInputStream.newInstance(new ByteBufInputStream(data.duplicate()));
 		this.limit = limit;
 	}
@@ -66,8 +75,7 @@ final class ProtobufScan {
 		catch (IOException ex) {
 			// Decoding fails at the same place, and reports the defect
 		}
-		// A long value is collected in parts first
-		return new DecodedSize(scan.retained, scan.retained + 2L * data.readableBytes());
+		return new DecodedSize(scan.retained, scan.retained + data.readableBytes() + scan.buffer);
 	}
 
 	private void message(Layout type, int depth) throws IOException {
@@ -89,35 +97,69 @@ final class ProtobufScan {
 
 	private void value(@Nullable Field field, int tag, int depth) throws IOException {
 		int wire = WireFormat.getTagWireType(tag);
-		Layout nested = (field != null) ? field.nested() : null;
-		if (wire == WireFormat.WIRETYPE_START_GROUP) {
-			message((nested != null) ? nested : UNKNOWN, depth + 1);
+		if (field == null && wire == WireFormat.WIRETYPE_START_GROUP) {
+			message(UNKNOWN, depth + 1);
 		}
-		else if (wire != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
-			this.in.skipField(tag);
-			this.retained += (field != null) ? field.element() : MESSAGE;
+		else if (wire == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+			delimited(field, this.in.readRawVarint32(), depth);
 		}
-		else if (field != null && (nested != null || field.wireType() != wire)) {
-			int outer = this.in.pushLimit(this.in.readRawVarint32());
-			if (nested != null) {
-				message(nested, depth + 1);
-			}
-			else {
-				packed(field);
-			}
-			this.in.popLimit(outer);
+		else if (field != null) {
+			content(field, depth);
 		}
 		else {
-			int length = this.in.readRawVarint32();
-			this.in.skipRawBytes(length);
-			this.retained += (length > 0) ? CONTAINER + length : FIELD;
+			this.in.skipField(tag);
+			this.retained += MESSAGE;
 		}
 	}
 
-	private void packed(Field field) throws IOException {
-		while (!this.in.isAtEnd()) {
+	private void delimited(@Nullable Field field, int length, int depth) throws IOException {
+		if (field == null || (field.nested() == null && field.wireType() == WireFormat.WIRETYPE_LENGTH_DELIMITED)) {
+			bytes(length, field != null && field.text());
+			return;
+		}
+		int outer = this.in.pushLimit(length);
+		if (field.nested() != null) {
+			content(field, depth);
+		}
+		else {
+			while (!this.in.isAtEnd()) {
+				content(field, depth);
+			}
+		}
+		this.in.popLimit(outer);
+	}
+
+	/** Count one message or number. */
+	private void content(Field field, int depth) throws IOException {
+		Layout nested = field.nested();
+		if (nested == null) {
 			this.in.skipField(field.wireType());
 			this.retained += field.element();
+			this.numbers += field.element();
+			// An array grows by half, and the new one needs contiguous room
+			this.buffer = Math.max(this.buffer, 2 * this.numbers);
+		}
+		else if (field.list() == 0) {
+			// The parts of a singular message are merged
+			message(nested, depth + 1);
+		}
+		else {
+			long outer = this.numbers;
+			this.numbers = 0;
+			message(nested, depth + 1);
+			this.numbers = outer;
+		}
+	}
+
+	private void bytes(int length, boolean text) throws IOException {
+		int start = this.data.readerIndex() + this.in.getTotalBytesRead();
+		this.in.skipRawBytes(length);
+		this.retained += (length > 0) ? CONTAINER + length : FIELD;
+		if (length > SizeScan.LONG_TEXT) {
+			// It is collected in parts first. One wide character doubles all others
+			boolean wide = text && this.data.forEachByte(start, length, (next) -> next >= 0) >= 0;
+			this.retained += wide ? length : 0;
+			this.buffer = Math.max(this.buffer, (long) length * (wide ? SizeScan.MOST_COPIES : 1));
 		}
 	}
 
@@ -131,7 +173,8 @@ final class ProtobufScan {
 		for (FieldDescriptor each : type.getFields()) {
 			boolean nested = each.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
 			Field field = new Field(each.getLiteType().getWireType(), each.isRepeated() ? CONTAINER : 0,
-					each.isRepeated() ? size(each) : 0, nested ? layout(each.getMessageType(), begun) : null);
+					each.isRepeated() ? size(each) : 0, each.getJavaType() == FieldDescriptor.JavaType.STRING,
+					nested ? layout(each.getMessageType(), begun) : null);
 			int number = each.getNumber() << WIRE_TYPE_BITS;
 			layout.fields().put(number | field.wireType(), field);
 			if (each.isPackable()) {
@@ -165,9 +208,10 @@ final class ProtobufScan {
 	 * @param wireType that of one value, even if values are packed
 	 * @param list the size of its list, or 0 unless it is repeated
 	 * @param element the size of a number in that list
+	 * @param text whether its values are strings
 	 * @param nested the type of its messages, or null
 	 */
-	private record Field(int wireType, int list, int element, @Nullable Layout nested) {
+	private record Field(int wireType, int list, int element, boolean text, @Nullable Layout nested) {
 	}
 
 }

@@ -47,6 +47,8 @@ final class SizeScan {
 	/** The largest buffer in which a value is collected. */
 	private long buffer;
 
+	private boolean parsedTwice;
+
 	private SizeScan(JacksonCodec codec, Tokens tokens, long limit, boolean sharesKeys) {
 		this.codec = codec;
 		this.tokens = tokens;
@@ -95,7 +97,8 @@ final class SizeScan {
 	}
 
 	private DecodedSize size(ByteBuf data) {
-		return new DecodedSize(this.retained, this.retained + data.readableBytes() + this.buffer);
+		long copies = this.parsedTwice ? 1 + MOST_COPIES : 1;
+		return new DecodedSize(this.retained, this.retained + copies * data.readableBytes() + this.buffer);
 	}
 
 	private boolean hasValue() {
@@ -111,6 +114,7 @@ final class SizeScan {
 
 	private void value(JavaType type, HeapLayout layout) {
 		JsonToken token = this.tokens.current();
+		this.parsedTwice |= layout.kind() == Kind.MESSAGE;
 		if (layout.kind() == Kind.REFERENCE) {
 			this.retained += (token != JsonToken.VALUE_NULL) ? layout.instance() : 0;
 			value(layout.content());
@@ -119,7 +123,7 @@ final class SizeScan {
 			elements((layout.kind() == Kind.SEQUENCE) ? layout : HeapLayout.list(wrapped(layout)));
 		}
 		else if (token == JsonToken.START_OBJECT) {
-			boolean declared = layout.kind() == Kind.MAP || layout.kind() == Kind.BEAN;
+			boolean declared = layout.kind() == Kind.MAP || layout.kind() == Kind.BEAN || layout.kind() == Kind.MESSAGE;
 			entries(declared ? layout : HeapLayout.map(wrapped(layout)), type.getKeyType());
 		}
 		else if (token == JsonToken.VALUE_STRING || token == JsonToken.VALUE_EMBEDDED_OBJECT) {

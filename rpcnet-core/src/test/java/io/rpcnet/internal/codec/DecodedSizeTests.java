@@ -19,9 +19,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.google.protobuf.BytesValue;
+import com.google.protobuf.DescriptorProtos.SourceCodeInfo;
 import com.google.protobuf.DescriptorProtos.SourceCodeInfo.Location;
 import com.google.protobuf.ListValue;
 import com.google.protobuf.Message;
+import com.google.protobuf.StringValue;
 import com.google.protobuf.Struct;
 import com.google.protobuf.Value;
 import io.netty.buffer.ByteBuf;
@@ -109,6 +112,28 @@ class DecodedSizeTests {
 			damaged[random.nextInt(40)] = (byte) random.nextInt();
 			assertThat(retained(codec, Unpooled.wrappedBuffer(damaged))).isBetween(0L, 200L * valid.length);
 		}
+	}
+
+	@Test
+	void longListOfAMessageNeedsRoomToGrow() {
+		ValueCodec codec = new ProtobufPayloadCodec().value(SourceCodeInfo.class);
+		Location few = Location.newBuilder().addAllPath(Collections.nCopies(100, 1)).build();
+		Location many = Location.newBuilder().addAllPath(Collections.nCopies(100 * 1000, 1)).build();
+		assertThat(growth(codec,
+				codec.encode(SourceCodeInfo.newBuilder().addAllLocation(Collections.nCopies(1000, few)).build())))
+			.isEqualTo(6);
+		assertThat(growth(codec, codec.encode(SourceCodeInfo.newBuilder().addLocation(many).build()))).isBetween(12L,
+				13L);
+	}
+
+	@Test
+	void longTextOfAMessageNeedsBuffersIfItIsWide() {
+		ValueCodec text = new ProtobufPayloadCodec().value(StringValue.class);
+		String ascii = "x".repeat(COUNT);
+		assertThat(growth(text, text.encode(StringValue.of(ascii)))).isEqualTo(3);
+		assertThat(growth(text, text.encode(StringValue.of(ascii + "€")))).isEqualTo(9);
+		assertThat(growth(new ProtobufPayloadCodec().value(BytesValue.class), text.encode(StringValue.of(ascii + "€"))))
+			.isEqualTo(3);
 	}
 
 	private static void assertClose(ValueCodec codec, ByteBuf data, String description) {

@@ -149,6 +149,13 @@ class ProtobufJsonTests {
 				DecodedSize.worst(list, numbers, 1_000_000).needed());
 	}
 
+	@Test
+	void estimateCountsThatTextIsParsedTwice() {
+		ValueCodec list = SERVER.errors().details().format().value(ListValue.class);
+		ByteBuf text = buffer("['" + "x".repeat(100_000) + "€']");
+		assertThat(DecodedSize.of(list, text, Long.MAX_VALUE).peak()).isBetween(1_400_000L, 1_500_000L);
+	}
+
 	private Object decode(String json) {
 		return this.codec.arguments().declared().decode(buffer(json));
 	}

@@ -1,5 +1,9 @@
 package io.rpcnet.internal.codec.jackson;
 
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
@@ -141,10 +145,12 @@ public final class ProtobufJson {
 		new ProtobufInput(this.registry, null, unknown).check(json, descriptor);
 		try {
 			Message.Builder builder = this.type.newBuilderForType();
-			parser.merge(json.toString(), builder);
+			// As a string, one wide character would double the size of all others
+			byte[] text = JsonMapper.shared().writeValueAsBytes(json);
+			parser.merge(new InputStreamReader(new ByteArrayInputStream(text), StandardCharsets.UTF_8), builder);
 			return builder.build();
 		}
-		catch (InvalidProtocolBufferException ex) {
+		catch (IOException ex) {
 			// It quotes the value, and does not name the field
 			new ProtobufInput(this.registry, parser, unknown).check(json, descriptor);
 			throw ProtobufInput.expected(descriptor.getFullName());
