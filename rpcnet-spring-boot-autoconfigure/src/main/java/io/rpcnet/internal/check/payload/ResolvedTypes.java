@@ -15,18 +15,22 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIdentityReference;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import tools.jackson.databind.AnnotationIntrospector;
 import tools.jackson.databind.BeanProperty;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyMetadata;
+import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.ValueSerializer;
@@ -40,6 +44,7 @@ import tools.jackson.databind.introspect.BeanPropertyDefinition;
 import tools.jackson.databind.ser.BeanPropertyWriter;
 import tools.jackson.databind.ser.std.NullSerializer;
 
+import io.rpcnet.internal.codec.TypeInspector;
 import io.rpcnet.internal.codec.jackson.PayloadModule;
 import io.rpcnet.internal.codec.jackson.support.BeanReaders;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
@@ -59,6 +64,8 @@ record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> vi
 	private static final List<Class<?>> FORMATTED = List.of(Number.class, Boolean.class, Enum.class, UUID.class,
 			Date.class, Calendar.class, TemporalAccessor.class, TemporalAmount.class, ZoneId.class);
 
+	private static final Pattern GETTER_PREFIX = Pattern.compile("^(get|is)(?=\\p{Lu})");
+
 	private static final List<String> INJECTIONS = List.of("Autowired", "Value", "Inject", "Resource");
 
 	/**
@@ -66,7 +73,20 @@ record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> vi
 	 * @param place the property that contains the object, or null
 	 */
 	Map<String, BeanProperty> properties(JavaType type, @Nullable BeanProperty place) {
-		return this.writing ? written(type, place) : read(type, place);
+		Map<String, BeanProperty> found = this.writing ? written(type, place) : read(type, place);
+		return found.isEmpty() ? onlyValue(type) : found;
+	}
+
+	// With @JsonValue, one property stands for the whole object
+	private Map<String, BeanProperty> onlyValue(JavaType type) {
+		AnnotatedMember accessor = TypeInspector.describe(this.mapper.serializationConfig(), type)
+			.findJsonValueAccessor();
+		if (accessor == null) {
+			return Map.of();
+		}
+		BeanProperty value = new BeanProperty.Std(PropertyName.construct(accessor.getName()), accessor.getType(), null,
+				accessor, PropertyMetadata.STD_OPTIONAL);
+		return Map.of(this.writing ? key(value) : StringUtils.uncapitalize(withoutPrefix(value)), value);
 	}
 
 	private Map<String, BeanProperty> written(JavaType type, @Nullable BeanProperty place) {
@@ -90,8 +110,12 @@ record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> vi
 
 	// Mappers may differ in their naming strategy, and in using a field or its getter
 	private static String key(BeanProperty property) {
+		return withoutPrefix(property).toLowerCase(Locale.ROOT);
+	}
+
+	private static String withoutPrefix(BeanProperty property) {
 		String member = (property.getMember() != null) ? property.getMember().getName() : property.getName();
-		return member.replaceFirst("^(get|is)(?=\\p{Lu})", "").toLowerCase(Locale.ROOT);
+		return GETTER_PREFIX.matcher(member).replaceFirst("");
 	}
 
 	private @Nullable Class<?> activeView() {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonValue;
 import com.fasterxml.jackson.annotation.JsonView;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -146,6 +147,24 @@ class HiddenFieldsTests {
 		assertThat(new CheckedFormats(http).check(Shop.class, "echo", client)).isEmpty();
 	}
 
+	@Test
+	void onlyValueOfAnObjectIsNoFinding() {
+		JsonMapper http = JsonMapper.builder().addMixIn(Code.class, AsName.class).build();
+		assertThat(new CheckedFormats(http).check(Shop.class, "code", false)).isEmpty();
+	}
+
+	@Test
+	void onlyValueHidesTheOtherFields() {
+		JsonMapper http = JsonMapper.builder().addMixIn(Customer.class, AsName.class).build();
+		assertThat(new CheckedFormats(http).check(Shop.class, "customers", false)).contains("ERROR",
+				"the fields [cards, passwordHash, salary]");
+	}
+
+	@Test
+	void hiddenFieldInsideAnOnlyValueIsAnError() {
+		assertThat(new CheckedFormats(HIDING).check(Shop.class, "wrapped", false)).contains("ERROR", "[passwordHash]");
+	}
+
 	@ParameterizedTest
 	@ValueSource(classes = { ReadOnlyRole.class, OutputRole.class, ConvertedRole.class })
 	void protectedInputIsAnError(Class<?> mixin) {
@@ -258,6 +277,23 @@ class HiddenFieldsTests {
 		@JsonView(Shop.class)
 		Object untypedOffer();
 
+		Code code(Code code);
+
+		Wrapped wrapped();
+
+	}
+
+	record Code(String name) {
+	}
+
+	interface AsName {
+
+		@JsonValue
+		String name();
+
+	}
+
+	record Wrapped(@JsonValue Customer customer) {
 	}
 
 	record Customer(String name, String passwordHash, int salary, List<String> cards) {
