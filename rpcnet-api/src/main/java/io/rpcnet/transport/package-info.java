@@ -63,6 +63,9 @@
  * <li>Above 1/4, only one partly received payload may continue. Any other is rejected
  * when its next fragment arrives.</li>
  * <li>Above 5/16, all partly received payloads are rejected.</li>
+ * <li>Above 3/8, responses and items fail on connections that have earlier ones unsent,
+ * and above 1/2 on all connections. Those of 4 KB to 128 KB count while their client does
+ * not keep up, and fail only behind another megabyte of them.</li>
  * </ul>
  * <p>
  * When memory is low, payloads that have made no progress for one minute are also
@@ -82,7 +85,8 @@
  * <li>If the payload can never fit, the failure is not retryable, and the HTTP status is
  * 413. That includes a payload whose decoding would briefly take over 3/4 of the heap: a
  * long string in CBOR takes three times its size, or five times if it is not ASCII. In
- * JSON, it takes five or eight times its size.</li>
+ * JSON, it takes five or eight times its size, and in protobuf three or nine times. A
+ * long list of numbers in protobuf takes three times its decoded size.</li>
  * </ul>
  * <p>
  * Requests of 4 KB to 128 KB count by their size while they wait for a thread, and raw

@@ -78,9 +78,10 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 	}
 
 	private RSocket responder(RSocket handler, FrameConnection connection) {
-		RSocket responder = new ResponderRSocket(handler, connection);
+		ResponderRSocket responder = new ResponderRSocket(handler, connection);
 		int fragment = this.limits.frames().fragmentSize();
-		connection.dispatcher().handleStreams(new RequestResponseResponder(connection.sender(), responder, fragment));
+		connection.dispatcher()
+			.handleStreams(new RequestResponseResponder(connection.sender(), responder::respond, fragment));
 		return responder;
 	}
 

@@ -36,8 +36,22 @@ final class ResponderRSocket extends RSocketProxy {
 		return isLarge(payload) ? counted(payload, super.fireAndForget(payload)) : super.fireAndForget(payload);
 	}
 
+	// For requests in fragments. RequestResponseResponder checks the other responses
 	@Override
 	public Mono<Payload> requestResponse(Payload payload) {
+		return respond(payload).handle((response, sink) -> {
+			Throwable refusal = this.connection.sender().refusal(response.data().readableBytes());
+			if (refusal != null) {
+				response.release();
+				sink.error(refusal);
+			}
+			else {
+				sink.next(response);
+			}
+		});
+	}
+
+	Mono<Payload> respond(Payload payload) {
 		return isLarge(payload) ? counted(payload, super.requestResponse(payload)) : super.requestResponse(payload);
 	}
 

@@ -109,7 +109,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.dispatcher = new FrameDispatcher(this, this.streams, this.ofClient);
 		this.limits = new InboundLimits(this, this.streams, limits);
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
-		this.sender = new FrameSender(channel, this.streams, limits, clock, memory, this::listen,
+		this.sender = new FrameSender(channel, this.streams, limits, clock,
+				this.ofClient ? null : new UnsentResponses(memory, this::responseRefused), this::listen,
 				new UnsentOneWayCalls(channel, this::oneWayDropped));
 		this.receipts = new Receipts(this, clock);
 	}
@@ -153,6 +154,11 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	 */
 	public void onInactive(Runnable listener) {
 		this.inactiveListener = listener;
+	}
+
+	private void responseRefused() {
+		this.warnings.warn("Dropping a response to {}: {}", remoteAddress(),
+				"no memory is left, because callers read too slowly, or the heap is too small for their calls");
 	}
 
 	void oneWayDropped(RpcException reason) {

@@ -13,6 +13,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
+import io.rsocket.RSocketErrorException;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
@@ -64,6 +65,8 @@ public final class FrameSender {
 
 	private final FragmentQueue fragments;
 
+	private final @Nullable UnsentResponses responses;
+
 	private final SendPacer pacer;
 
 	private final UnsentOneWayCalls oneWay;
@@ -94,19 +97,20 @@ public final class FrameSender {
 	 * @param streams records which streams the sent frames open and end
 	 * @param limits specifies how much may be unsent before reading from the peer pauses
 	 * @param clock the time in nanoseconds, like {@code System.nanoTime()}
-	 * @param memory counts the fragments of responses. Those of requests are counted
-	 * where they come from
+	 * @param responses counts what is unsent, or null for a client, whose requests are
+	 * counted where they come from
 	 * @param listener called when {@link #isBacklogged()} changes
 	 * @param oneWay reports the fire-and-forget requests that are not sent
 	 */
-	FrameSender(Channel channel, StreamTable streams, FrameLimits limits, LongSupplier clock, PayloadMemory memory,
-			Runnable listener, UnsentOneWayCalls oneWay) {
+	FrameSender(Channel channel, StreamTable streams, FrameLimits limits, LongSupplier clock,
+			@Nullable UnsentResponses responses, Runnable listener, UnsentOneWayCalls oneWay) {
 		this.channel = channel;
 		this.oneWay = oneWay;
 		this.streams = streams;
 		this.longestFragment = limits.fragmentSize();
-		this.fragments = new FragmentQueue(limits.areOfClient() ? (bytes) -> {
-		} : memory::addWhole);
+		this.responses = responses;
+		this.fragments = new FragmentQueue((responses != null) ? responses::add : (bytes) -> {
+		});
 		this.pacer = new SendPacer(this, channel, this.fragments, clock);
 		// A client never stops reading: two sides that each wait for the other to read
 		// would wait forever
@@ -431,8 +435,33 @@ public final class FrameSender {
 	 * queued fragments.
 	 */
 	long unsent() {
+		return this.fragments.bytes() + inChannel();
+	}
+
+	private long inChannel() {
 		ChannelOutboundBuffer buffer = this.channel.unsafe().outboundBuffer();
-		return this.fragments.bytes() + ((buffer != null) ? buffer.totalPendingWriteBytes() : 0);
+		return (buffer != null) ? buffer.totalPendingWriteBytes() : 0;
+	}
+
+	/**
+	 * Check that there is memory to queue a response or an item. May be called on any
+	 * thread.
+	 * @return the failure to send instead, or null if there is
+	 */
+	public @Nullable RSocketErrorException refusal(int size) {
+		if (size <= FrameLimits.COPY_LIMIT || this.responses == null) {
+			return null;
+		}
+		if (isOnLoop()) {
+			countChannel();
+		}
+		return this.responses.refusal(size);
+	}
+
+	private void countChannel() {
+		if (this.responses != null) {
+			this.responses.setInChannel((this.channel.isWritable() || !this.channel.isActive()) ? 0 : inChannel());
+		}
 	}
 
 	UnsentOneWayCalls oneWayCalls() {
@@ -486,6 +515,7 @@ public final class FrameSender {
 	 * React to a change of the channel's writability, or of how much is unsent.
 	 */
 	void writabilityChanged() {
+		countChannel();
 		boolean writable = this.channel.isWritable();
 		boolean tooMuch = (writable ? this.fragments.bytes() : unsent()) > this.maxUnsent;
 		if (this.backlogged ? (writable && !tooMuch) : tooMuch) {
@@ -502,6 +532,7 @@ public final class FrameSender {
 		this.pacer.close();
 		this.oneWay.close();
 		this.fragments.clear();
+		countChannel();
 		if (this.batch != null) {
 			this.batch.release();
 			this.batch = null;

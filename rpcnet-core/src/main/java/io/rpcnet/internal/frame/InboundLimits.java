@@ -282,7 +282,7 @@ final class InboundLimits {
 	private RpcException noMemory(int streamId, FrameType opened) {
 		String message = "The node has no memory left for the payload: try again later, or on another node.";
 		return (opened != FrameType.PAYLOAD && !this.streams.isLocal(streamId))
-				? NotExecutedException.withoutMemory(message) : FrameLimits.exhausted(message, true);
+				? NotExecutedException.withoutMemory(message) : WireErrors.droppedResponse(message);
 	}
 
 	private boolean admitCompletion(int streamId) {

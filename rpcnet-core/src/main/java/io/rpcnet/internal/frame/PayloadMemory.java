@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@link InboundPacer}. Peers send fragments of several payloads by turns, and unfinished
  * payloads could wait for each other for ever. So one of them has the right to continue.
  * Above half of it all others are rejected, and above five eighths that one, too.
+ * Responses are refused last, because their calls have been executed.
  */
 public final class PayloadMemory {
 
@@ -194,6 +195,16 @@ public final class PayloadMemory {
 	boolean hasRoomFor(@Nullable Reassembly unfinished) {
 		long used = used();
 		return used <= 4 * this.eighth || used <= reservable() && tryContinue(unfinished);
+	}
+
+	/**
+	 * Return whether there is room to queue a response, whatever its size: it exists
+	 * already.
+	 * @param backedUp whether its connection has unsent responses. Such connections leave
+	 * room for the others
+	 */
+	boolean hasRoomForResponse(boolean backedUp) {
+		return used() <= (backedUp ? 6 : 8) * this.eighth;
 	}
 
 	/**

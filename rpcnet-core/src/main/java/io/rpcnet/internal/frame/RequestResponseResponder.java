@@ -1,12 +1,12 @@
 package io.rpcnet.internal.frame;
 
 import java.util.Set;
+import java.util.function.Function;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.util.collection.IntObjectHashMap;
 import io.netty.util.collection.IntObjectMap;
 import io.rsocket.Payload;
-import io.rsocket.RSocket;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
@@ -16,6 +16,7 @@ import org.reactivestreams.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import reactor.core.CoreSubscriber;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.wire.BorrowedPayload;
@@ -40,7 +41,7 @@ public final class RequestResponseResponder implements StreamHandler {
 
 	private final FrameSender sender;
 
-	private final RSocket handler;
+	private final Function<Payload, Mono<Payload>> handler;
 
 	private final int longestBody;
 
@@ -55,7 +56,7 @@ public final class RequestResponseResponder implements StreamHandler {
 	 * @param handler produces the responses, which must have no metadata
 	 * @param fragmentSize the longest frame to send
 	 */
-	public RequestResponseResponder(FrameSender sender, RSocket handler, int fragmentSize) {
+	public RequestResponseResponder(FrameSender sender, Function<Payload, Mono<Payload>> handler, int fragmentSize) {
 		this.sender = sender;
 		this.handler = handler;
 		this.longestBody = fragmentSize - FrameShape.OVERHEAD;
@@ -98,7 +99,7 @@ public final class RequestResponseResponder implements StreamHandler {
 		}
 		Response response = new Response(streamId);
 		try {
-			this.handler.requestResponse(request).subscribe(response);
+			this.handler.apply(request).subscribe(response);
 		}
 		catch (Throwable ex) {
 			response.onError(WireErrors.encode(WireErrors.disclose(ex, null), null));
@@ -231,6 +232,12 @@ public final class RequestResponseResponder implements StreamHandler {
 		}
 
 		private void write(ByteBuf data) {
+			Throwable refusal = RequestResponseResponder.this.sender.refusal(data.readableBytes());
+			if (refusal != null) {
+				RequestResponseResponder.this.sender
+					.append(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, this.streamId, refusal));
+				return;
+			}
 			int longest = RequestResponseResponder.this.longestBody;
 			if (data.readableBytes() <= longest) {
 				RequestResponseResponder.this.sender.append(this.streamId, FrameShape.RESPONSE, null, data);

@@ -47,6 +47,8 @@ public final class WireErrors {
 	 */
 	public static final int MAX_MESSAGE_LENGTH = 16 * 1024;
 
+	private static final String DROPPED_RESPONSE = "rpcnet/dropped_response";
+
 	private static final int MAX_NAME_LENGTH = 256;
 
 	private static final String SHORTENED = "... (shortened from %d characters)";
@@ -346,6 +348,14 @@ public final class WireErrors {
 				failure);
 	}
 
+	/**
+	 * Create the failure of a call that was executed, but for whose response a node has
+	 * no memory now. Its caller may retry it only if it is idempotent.
+	 */
+	public static RpcException droppedResponse(String message) {
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, DROPPED_RESPONSE, true, null, null);
+	}
+
 	/** Return the failure of a connection whose server has sent nothing for too long. */
 	public static RSocketErrorException silence(Duration maxLifetime) {
 		return new ConnectionErrorException(SILENCE + maxLifetime.toMillis() + " ms");
@@ -410,8 +420,9 @@ public final class WireErrors {
 				&& (status == RpcStatus.INVALID_ARGUMENT || status == RpcStatus.NOT_FOUND);
 		String type = node.path("type").asString(status.type());
 		return InternalRpcException.create(status, message(node, error), type,
-				node.path("retryable").asBoolean(retryable), node.path("requestId").asString(requestId),
-				retryAfter(node.path("retryAfterMillis")), error, data, business, !business || !rebuilt.test(type));
+				node.path("retryable").asBoolean(retryable) && (idempotent || !type.equals(DROPPED_RESPONSE)),
+				node.path("requestId").asString(requestId), retryAfter(node.path("retryAfterMillis")), error, data,
+				business, !business || !rebuilt.test(type));
 	}
 
 	/**

@@ -195,8 +195,8 @@ class ChannelItemsTests {
 			};
 			this.wire.connection()
 				.dispatcher()
-				.handleStreams(
-						new RequestResponseResponder(this.wire.connection().sender(), handler, limits.fragmentSize()));
+				.handleStreams(new RequestResponseResponder(this.wire.connection().sender(), handler::requestResponse,
+						limits.fragmentSize()));
 			RSocketServer.create(SocketAcceptor.forRequestChannel((payloads) -> respond(handler, payloads, direct)))
 				.fragment(limits.fragmentSize())
 				.payloadDecoder(FramePayloads.DECODER)
