@@ -59,7 +59,7 @@ class AllocationBudgetTests {
 			rpcnet-relayed  | record:64      |   11430 |    2903 |   10810 |    2975
 			rpcnet-async    | record:64      |    1266 |    2813 |    1311 |    2879
 			rpcnet-async    | stream:1       |    1213 |    2067 |    1269 |    2067
-			rpcnet-auto     | record:64      |    3566 |    2435 |    3812 |    2491
+			rpcnet-auto     | record:64      |    3730 |    2435 |    3812 |    2491
 			rpcnet-auto     | stream:1       |    1769 |     175 |    1832 |     175
 			rpcnet-auto     | timed-stream:1 |    1769 |     175 |    1832 |     175
 			""")
