@@ -25,6 +25,7 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.transport.RpcServer;
 
@@ -125,7 +126,8 @@ class ForwardedStreamTests {
 	 */
 	private static <T> Mono<T> untilTaken(Mono<T> call) {
 		return call.retryWhen(Retry.fixedDelay(Long.MAX_VALUE, Duration.ofMillis(200))
-			.filter((failure) -> failure instanceof RpcException known && known.isRetryable()));
+			.filter((failure) -> failure instanceof RpcException known
+					&& known.status() == RpcStatus.RESOURCE_EXHAUSTED));
 	}
 
 	@Test
