@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 import org.awaitility.Awaitility;
@@ -103,9 +103,10 @@ class CommandFileIT {
 	@Test
 	void containsTheLicensesOfItsLibraries() throws IOException {
 		try (ZipFile file = new ZipFile(COMMAND)) {
-			assertThat(file.stream().map(ZipEntry::getName)).contains("licenses/spring-boot/META-INF/NOTICE.txt",
-					"licenses/spring-core/META-INF/license.txt", "licenses/jackson-core/META-INF/NOTICE",
-					"licenses/snakeyaml/LICENSE");
+			// Spring's files have other cases and extensions in later versions
+			assertThat(file.stream().map((entry) -> entry.getName().toLowerCase(Locale.ROOT).replace(".txt", "")))
+				.contains("licenses/spring-boot/meta-inf/notice", "licenses/spring-core/meta-inf/license",
+						"licenses/jackson-core/meta-inf/notice", "licenses/snakeyaml/license");
 		}
 	}
 
