@@ -203,17 +203,16 @@ record ResolvedTypes(ObjectMapper mapper, boolean writing, @Nullable Class<?> vi
 			return;
 		}
 		List<@Nullable Object> handlers = this.writing
-				? Arrays.asList(annotations.findSerializationConverter(config, member),
+				? Arrays.asList(annotatedHandler(member), annotations.findSerializationConverter(config, member),
 						annotations.findSerializationContentConverter(config, member),
 						annotations.findContentSerializer(config, member),
 						annotations.findKeySerializer(config, member))
-				: Arrays.asList(annotations.findDeserializationConverter(config, member),
+				: Arrays.asList(annotatedHandler(member), annotations.findDeserializationConverter(config, member),
 						annotations.findDeserializationContentConverter(config, member),
 						annotations.findContentDeserializer(config, member),
 						annotations.findKeyDeserializer(config, member));
 		handlers.forEach((each) -> found.add((each == null || each instanceof Class) ? each : each.getClass()));
 		handlers.forEach((each) -> found.add(injection(each)));
-		found.add(injection(annotatedHandler(member)));
 		if (this.writing) {
 			JsonInclude.Value inclusion = place.findPropertyInclusion(config, place.getType().getRawClass());
 			Collections.addAll(found, inclusion.getValueFilter(), inclusion.getContentFilter());

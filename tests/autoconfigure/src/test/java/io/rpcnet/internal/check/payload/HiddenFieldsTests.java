@@ -160,6 +160,16 @@ class HiddenFieldsTests {
 				"the fields [cards, passwordHash, salary]");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "code, name", "wrapped, customer" })
+	void maskedOnlyValueIsAnError(String method, String field) {
+		JsonMapper http = JsonMapper.builder()
+			.addMixIn(Code.class, AsMaskedName.class)
+			.addMixIn(Wrapped.class, MaskedContent.class)
+			.build();
+		assertThat(new CheckedFormats(http).check(Shop.class, method, false)).contains("ERROR", "[" + field + "]");
+	}
+
 	@Test
 	void hiddenFieldInsideAnOnlyValueIsAnError() {
 		assertThat(new CheckedFormats(HIDING).check(Shop.class, "wrapped", false)).contains("ERROR", "[passwordHash]");
@@ -293,7 +303,22 @@ class HiddenFieldsTests {
 
 	}
 
+	interface AsMaskedName {
+
+		@JsonValue
+		@JsonSerialize(using = Mask.class)
+		String name();
+
+	}
+
 	record Wrapped(@JsonValue Customer customer) {
+	}
+
+	interface MaskedContent {
+
+		@JsonSerialize(using = Mask.class)
+		Customer customer();
+
 	}
 
 	record Customer(String name, String passwordHash, int salary, List<String> cards) {
