@@ -63,10 +63,13 @@
  * <li>Above 1/4, only one partly received payload may continue. Any other is rejected
  * when its next fragment arrives.</li>
  * <li>Above 5/16, all partly received payloads are rejected.</li>
- * <li>Above 3/8, responses and items fail on connections that have earlier ones unsent,
- * and above 1/2 on all connections. Those of 4 KB to 128 KB count while their client does
- * not keep up, and fail only behind another megabyte of them.</li>
  * </ul>
+ * <p>
+ * Unsent responses and items count toward these thresholds only with their excess over
+ * 1/4. All payloads together may fill 1/2. The unsent data of one connection may take
+ * three quarters of what the others leave, and its further responses fail. Those of 4 KB
+ * to 128 KB count while their client does not keep up, and fail only behind another
+ * megabyte of them.
  * <p>
  * When memory is low, payloads that have made no progress for one minute are also
  * rejected. A rejected request has not been executed, so typed clients retry it on

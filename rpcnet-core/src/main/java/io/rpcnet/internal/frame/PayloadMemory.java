@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * {@link InboundPacer}. Peers send fragments of several payloads by turns, and unfinished
  * payloads could wait for each other for ever. So one of them has the right to continue.
  * Above half of it all others are rejected, and above five eighths that one, too.
- * Responses are refused last, because their calls have been executed.
+ * <p>
+ * Responses are refused last, because their calls have been executed. A peer that stops
+ * reading keeps its responses here for long, so it must leave room for all others.
  */
 public final class PayloadMemory {
 
@@ -37,6 +39,9 @@ public final class PayloadMemory {
 
 	/** Payloads in use: they end without further input. */
 	private final AtomicLong whole = new AtomicLong();
+
+	/** Responses that wait for their peers to read. */
+	private final AtomicLong unsent = new AtomicLong();
 
 	private final AtomicReference<@Nullable Turn> turn = new AtomicReference<>();
 
@@ -74,7 +79,7 @@ public final class PayloadMemory {
 	public boolean tryReserve(long held, long more) {
 		while (true) {
 			long before = this.partial.get();
-			boolean fits = before + more + this.whole.get() <= reservable();
+			boolean fits = before + more + complete() <= reservable();
 			long change = fits ? more : -held;
 			if (this.partial.compareAndSet(before, before + change)) {
 				wakeIfFree(change);
@@ -100,9 +105,14 @@ public final class PayloadMemory {
 	}
 
 	/**
-	 * Record that whole payloads are in use, or no longer if negative.
+	 * Record that more responses wait to be sent, or fewer if negative.
 	 */
-	void addWhole(long bytes) {
+	void addUnsent(long bytes) {
+		this.unsent.addAndGet(bytes);
+		wakeIfFree(bytes);
+	}
+
+	private void addWhole(long bytes) {
 		this.whole.addAndGet(bytes);
 		wakeIfFree(bytes);
 	}
@@ -136,7 +146,12 @@ public final class PayloadMemory {
 	}
 
 	private long used() {
-		return this.partial.get() + this.whole.get();
+		return this.partial.get() + complete();
+	}
+
+	// Unsent responses exist only once, so half of the memory fits beside what arrives
+	private long complete() {
+		return this.whole.get() + Math.max(0, this.unsent.get() - 4 * this.eighth);
 	}
 
 	private void wake() {
@@ -200,11 +215,12 @@ public final class PayloadMemory {
 	/**
 	 * Return whether there is room to queue a response, whatever its size: it exists
 	 * already.
-	 * @param backedUp whether its connection has unsent responses. Such connections leave
-	 * room for the others
+	 * @param backlog the unsent bytes of its connection, which may take three quarters of
+	 * what the others leave
 	 */
-	boolean hasRoomForResponse(boolean backedUp) {
-		return used() <= (backedUp ? 6 : 8) * this.eighth;
+	boolean hasRoomForResponse(long backlog) {
+		long left = 8 * this.eighth - this.partial.get() - this.whole.get() - this.unsent.get();
+		return backlog <= 3 * left;
 	}
 
 	/**

@@ -36,7 +36,7 @@ final class UnsentResponses {
 	/** Record that more bytes are queued, or fewer if negative. */
 	void add(long change) {
 		this.bytes += change;
-		this.memory.addWhole(change);
+		this.memory.addUnsent(change);
 	}
 
 	/** Record how many bytes wait in the channel for the peer to read. */
@@ -51,7 +51,7 @@ final class UnsentResponses {
 	/** Return the failure to send instead of a response, or null if there is room. */
 	@Nullable RSocketErrorException refusal(int size) {
 		if ((size <= FrameLimits.FRAGMENT_SIZE && this.inChannel <= SMALL_BACKLOG)
-				|| this.memory.hasRoomForResponse(this.bytes > 0)) {
+				|| this.memory.hasRoomForResponse(this.bytes)) {
 			return null;
 		}
 		this.listener.run();

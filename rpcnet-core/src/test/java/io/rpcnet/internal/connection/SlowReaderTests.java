@@ -68,7 +68,7 @@ class SlowReaderTests {
 	@CsvSource({ "false, 60", "false, 500", "true, 60", "true, 500" })
 	void excessOfASlowReaderFailsAndOthersNoticeNothing(boolean stream, int kilobytes) {
 		RSocket slow = connect(this.link.port());
-		take(6 * EIGHTH - 4 * MB);
+		take(8 * EIGHTH - 6 * MB);
 		AtomicInteger arrived = new AtomicInteger();
 		Sinks.Empty<Void> allArrived = Sinks.empty();
 		CompletableFuture<Void> responded = new CompletableFuture<>();

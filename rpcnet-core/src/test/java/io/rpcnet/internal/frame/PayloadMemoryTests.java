@@ -160,6 +160,36 @@ class PayloadMemoryTests {
 		assertThat(sent(other)).isEmpty();
 	}
 
+	@Test
+	void peerThatStopsReadingLeavesRoomForTheResponsesOfOthers() {
+		assertThat(respondUntilRefused()).isEqualTo(61);
+		assertThat(respondUntilRefused()).isEqualTo(15);
+		assertThat(respondUntilRefused()).isEqualTo(4);
+	}
+
+	@Test
+	void peerThatStopsReadingLeavesRoomForTheRequestsOfOthers() {
+		respondUntilRefused();
+		fragments(this.peer, 1, 25);
+		receive(this.peer, probe());
+		last(this.peer, 1);
+		assertThat(sent(this.peer)).containsExactly("0:KEEPALIVE");
+		assertThat(this.memory.tryReserve(0, 25 * FRAGMENT)).isTrue();
+		assertThat(this.memory.tryReserve(0, 5 * FRAGMENT)).isFalse();
+	}
+
+	/** Returns how many fragments another connection can leave unsent. */
+	private int respondUntilRefused() {
+		UnsentResponses responses = new UnsentResponses(this.memory, () -> {
+		});
+		int count = 0;
+		while (responses.refusal(FRAGMENT + 1) == null) {
+			responses.add(FRAGMENT);
+			count++;
+		}
+		return count;
+	}
+
 	private EmbeddedChannel connect() {
 		EmbeddedChannel channel = EmbeddedChannel.builder().ticker(this.clock).build();
 		FrameConnection connection = new FrameConnection(channel,
