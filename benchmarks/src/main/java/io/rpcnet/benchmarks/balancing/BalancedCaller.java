@@ -39,6 +39,12 @@ final class BalancedCaller implements AutoCloseable {
 		this.calls = this.context.getBean(WorkCalls.class);
 	}
 
+	/** Call the workers, after one call that throws if none of them can be reached. */
+	void warmUp(double perSecond, Duration duration) throws InterruptedException {
+		this.calls.work(1).block();
+		call(perSecond, duration);
+	}
+
 	/**
 	 * Call the workers.
 	 * @param perSecond how many calls to begin a second

@@ -34,7 +34,7 @@ final class BalancedMembers implements ClusterMembership, NodeRegistry {
 
 	@Override
 	public Node self() {
-		throw new UnsupportedOperationException();
+		return Node.builder("caller", "caller").build();
 	}
 
 	@Override

@@ -96,7 +96,7 @@ public final class Balancing extends Tool {
 						"--rpcnet.client.load-balancing.prefer-zone=true")) {
 			List<BalancedCaller> callers = List.of(cost, connections);
 			for (BalancedCaller caller : List.of(cost, connections, zoned)) {
-				caller.call(this.perSecond, WARM_UP);
+				caller.warmUp(this.perSecond, WARM_UP);
 			}
 			for (int round = 0; round < this.rounds; round++) {
 				for (BalancedCaller caller : callers) {
