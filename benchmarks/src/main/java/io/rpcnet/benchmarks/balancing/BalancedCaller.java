@@ -13,6 +13,7 @@ import org.springframework.context.annotation.Configuration;
 import io.rpcnet.benchmarks.harness.BootApplications;
 import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Completion;
+import io.rpcnet.benchmarks.harness.ListedMembers;
 import io.rpcnet.benchmarks.harness.OpenLoop;
 import io.rpcnet.benchmarks.harness.WorkCalls;
 import io.rpcnet.client.ImportRpcClients;
@@ -21,6 +22,9 @@ import io.rpcnet.client.ImportRpcClients;
  * An application that calls the workers, and counts which of them answer.
  */
 final class BalancedCaller implements AutoCloseable {
+
+	/** The workers that all callers of this JVM see. */
+	static final ListedMembers MEMBERS = new ListedMembers();
 
 	private static final Duration DEADLINE = Duration.ofSeconds(10);
 
@@ -91,8 +95,8 @@ final class BalancedCaller implements AutoCloseable {
 	static class Application {
 
 		@Bean
-		BalancedMembers members() {
-			return BalancedMembers.INSTANCE;
+		ListedMembers members() {
+			return MEMBERS;
 		}
 
 	}

@@ -16,13 +16,12 @@ import java.util.stream.IntStream;
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Jvm;
+import io.rpcnet.benchmarks.harness.ListedMembers;
 import io.rpcnet.benchmarks.harness.Measurement;
 import io.rpcnet.benchmarks.harness.OpenLoop;
 import io.rpcnet.benchmarks.harness.Surroundings;
 import io.rpcnet.benchmarks.harness.Tool;
 import io.rpcnet.cluster.Node;
-import io.rpcnet.cluster.NodeContract;
-import io.rpcnet.cluster.NodeRole;
 
 /**
  * Calls workers that are not alike, with both strategies in turn.
@@ -119,14 +118,11 @@ public final class Balancing extends Tool {
 	}
 
 	private Node.Builder worker(int number) {
-		return Node.builder("worker-" + number, "worker-" + number)
-			.role(NodeRole.WORKER)
-			.contracts(List.of(new NodeContract("benchmarks.Work", 1)))
-			.rpcAddress("127.0.0.1:" + this.ports.get(number));
+		return ListedMembers.worker("worker-" + number, "benchmarks.Work", "127.0.0.1:" + this.ports.get(number));
 	}
 
 	private static void members(IntFunction<Node> worker) {
-		BalancedMembers.INSTANCE.set(IntStream.range(0, WORKERS).mapToObj(worker).toList());
+		BalancedCaller.MEMBERS.set(IntStream.range(0, WORKERS).mapToObj(worker).toList());
 	}
 
 	private void answerIn(int worker, int millis) throws IOException {
@@ -151,7 +147,7 @@ public final class Balancing extends Tool {
 	}
 
 	private void weights(List<BalancedCaller> callers, BalancingPromise promise, int perSecond) throws Exception {
-		BalancedMembers.INSTANCE.set(List.of(worker(0).weight(1).build(), worker(1).weight(9).build()));
+		BalancedCaller.MEMBERS.set(List.of(worker(0).weight(1).build(), worker(1).weight(9).build()));
 		together(callers, (caller) -> caller.call(perSecond, Duration.ofSeconds(WEIGHED_CALLS / perSecond)));
 		callers.forEach((caller) -> add(promise, caller.share(0)));
 		members((i) -> worker(i).build());

@@ -19,6 +19,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.benchmarks.harness.BootApplications;
 import io.rpcnet.benchmarks.harness.Certificates;
 import io.rpcnet.benchmarks.harness.Completion;
+import io.rpcnet.benchmarks.harness.ListedMembers;
 import io.rpcnet.benchmarks.harness.Observing;
 import io.rpcnet.client.ImportRpcClients;
 
@@ -101,10 +102,11 @@ public final class RpcNetClient implements EchoClient {
 	@ImportRpcClients(types = Echo.class)
 	static class Application {
 
+		// Only members of the cluster get the application's token
 		@Bean
 		@ConditionalOnProperty("benchmarks.member")
-		EchoMember server(@Value("${benchmarks.member}") String address) {
-			return new EchoMember(address);
+		ListedMembers server(@Value("${benchmarks.member}") String address) {
+			return ListedMembers.of("benchmarks.Echo", address);
 		}
 
 	}

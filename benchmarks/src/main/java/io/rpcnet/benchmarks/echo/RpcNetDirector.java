@@ -7,6 +7,7 @@ import org.springframework.context.annotation.Configuration;
 
 import io.rpcnet.benchmarks.harness.BootApplications;
 import io.rpcnet.benchmarks.harness.Certificates;
+import io.rpcnet.benchmarks.harness.ListedMembers;
 import io.rpcnet.transport.RpcServer;
 
 /**
@@ -37,8 +38,8 @@ public final class RpcNetDirector {
 	static class Application {
 
 		@Bean
-		EchoMember server(@Value("${benchmarks.member}") String address) {
-			return new EchoMember(address);
+		ListedMembers server(@Value("${benchmarks.member}") String address) {
+			return ListedMembers.of("benchmarks.Echo", address);
 		}
 
 	}
