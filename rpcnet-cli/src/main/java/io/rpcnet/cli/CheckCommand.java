@@ -111,7 +111,7 @@ final class CheckCommand {
 			return;
 		}
 		try {
-			List<String> problems = new Diagnosis(node.optionalViews("summary"), Instant.now()).check().problems();
+			List<String> problems = new Diagnosis(node.views("summary").get(0), Instant.now()).check().problems();
 			if (!problems.isEmpty()) {
 				this.session.terminal().warn("Calls fail, which counts only with --calls. See 'rpcnet why':");
 				problems.forEach(this.session.terminal()::report);

@@ -98,7 +98,7 @@ final class NodesCommand {
 	 * without a node.
 	 */
 	private static List<Json> withSummaries(NodeClient node, List<Json> entries) {
-		Map<String, Json> summaries = byId(node.optionalViews("summary"));
+		Map<String, Json> summaries = byId(node.views("summary").get(0));
 		return entries.stream()
 			.map((entry) -> entry.with("view",
 					NodeCalls.merge(entry.at("view"), summaries.getOrDefault(NodeIds.of(entry), Json.NULL))))

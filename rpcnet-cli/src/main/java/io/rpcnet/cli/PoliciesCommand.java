@@ -26,7 +26,7 @@ record PoliciesCommand(Session session) {
 		Terminal terminal = this.session.terminal();
 		List<Json> entries;
 		try (NodeClient node = this.session.target().connect()) {
-			entries = node.optionalViews("policies");
+			entries = node.views("policies").get(0);
 		}
 		Map<Json, List<String>> nodes = new LinkedHashMap<>();
 		for (Json entry : entries) {

@@ -15,9 +15,7 @@
  * connection.</li>
  * <li>{@code message/x.rpcnet.replacing.v0}: the ids of the directors whose connection
  * the worker is replacing, one per line. A listed director closes the worker's old
- * connection after its last call, and any other director closes it immediately. Even if
- * it is empty, this entry indicates that the worker sends and accepts the notices
- * below.</li>
+ * connection after its last call, and any other director closes it immediately.</li>
  * </ul>
  * <p>
  * To reject the worker, a director sends an ERROR frame with the code 0x3

@@ -145,7 +145,7 @@ class ClusterCommandsTests {
 					"worker-2: 'CN=worker' of bundle 'node' expires on ", "the runbook 'A certificate expires'",
 					"worker-2 is DRAINED for 14 min. Run the 'resume' script on that node",
 					"worker-2 is 5 min behind this machine", "the runbook 'Clocks differ'")
-			.contains("Not checked (older RpcNet version): old\\n", "Not checked (no response): worker-4")
+			.contains("Not checked (no report): old\\n", "Not checked (no response): worker-4")
 			.doesNotContain("worker-1: 'CN=worker'", "old\\n does not respond");
 	}
 

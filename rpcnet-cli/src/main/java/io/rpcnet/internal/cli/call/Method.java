@@ -80,8 +80,8 @@ public record Method(String route, int version, String interaction, List<Paramet
 			.concat(this.parameters.stream().map(Parameter::type), Stream.of(this.item, this.response))
 			.anyMatch((type) -> type != null && type.keyword("contentMediaType").text().equals("application/protobuf"));
 		return opaque ? "its protobuf messages have no JSON form; each node of the service needs "
-				+ "com.google.protobuf:protobuf-java-util, classes that were generated without the 'lite' option, "
-				+ "and a current version of RpcNet" : null;
+				+ "com.google.protobuf:protobuf-java-util, and classes that were generated without the 'lite' option"
+				: null;
 	}
 
 	/**

@@ -101,11 +101,9 @@ public final class Diagnosis {
 	}
 
 	private static String advice(List<Report> unknown) {
-		if (ClusterChecks.deniesAccess(unknown.get(0).entry)) {
-			return ". You and the connected node need 'rpcnet:read' on these nodes. For a certificate, grant it in their 'rpcnet.security.identities'";
-		}
-		return unknown.stream().anyMatch((node) -> MissingViews.hasNoListener(node.entry))
-				? ". For nodes without an RPC listener, the connected node may be the older one" : "";
+		return ClusterChecks.deniesAccess(unknown.get(0).entry)
+				? ". You and the connected node need 'rpcnet:read' on these nodes. For a certificate, grant it in their 'rpcnet.security.identities'"
+				: "";
 	}
 
 	/**

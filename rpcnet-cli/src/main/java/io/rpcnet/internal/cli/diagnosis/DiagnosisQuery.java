@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.report.ClusterChecks;
-import io.rpcnet.internal.cli.report.MissingViews;
 import io.rpcnet.internal.cli.session.NodeClient;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.Target;
@@ -39,14 +38,14 @@ public record DiagnosisQuery(Target target) {
 	 */
 	public Diagnosis run(NodeClient node) {
 		long deadline = System.nanoTime() + MAX_WAIT.toNanos();
-		return complete(summaries(() -> node.optionalViews("summary")), deadline);
+		return complete(summaries(() -> node.views("summary").get(0)), deadline);
 	}
 
 	// The first query opens connections and loads classes, for which busy nodes need more
 	// time
 	static List<Json> summaries(Supplier<List<Json>> query) {
 		List<Json> entries = query.get();
-		long missing = entries.stream().filter(MissingViews::isUnresponsive).count();
+		long missing = entries.stream().filter(ClusterChecks::isUnresponsive).count();
 		return (2 * missing > entries.size()) ? query.get() : entries;
 	}
 

@@ -22,6 +22,7 @@ import io.rpcnet.internal.cli.diagnosis.Problem.Level;
 import io.rpcnet.internal.cli.diagnosis.Recent.Calls;
 import io.rpcnet.internal.cli.diagnosis.Recent.Heap;
 import io.rpcnet.internal.cli.diagnosis.Recent.Wait;
+import io.rpcnet.internal.cli.report.ClusterChecks;
 import io.rpcnet.internal.cli.report.MissingViews;
 import io.rpcnet.internal.cli.session.NodeIds;
 import io.rpcnet.internal.cli.session.NodeMessages;
@@ -155,7 +156,7 @@ final class NodeProblems {
 			add(down(Kind.NO_RESPONSE, report.label, report.contracts, "does not respond: "
 					+ (report.queryFailure.isEmpty() ? "gossip suspects it" : report.queryFailure)));
 		}
-		else if (MissingViews.isUnresponsive(report.entry)) {
+		else if (ClusterChecks.isUnresponsive(report.entry)) {
 			boolean silent = !report.state.present();
 			add(new Problem(Level.NOTE, silent ? Kind.NO_RESPONSE : Kind.NO_RPC_RESPONSE, Runbook.DOWN, "%s %s: %s",
 					report.label,
@@ -167,7 +168,7 @@ final class NodeProblems {
 
 	// A node may be just too busy for this query, or about to leave
 	private boolean hangs(Report report) {
-		boolean unresponsive = MissingViews.isUnresponsive(report.entry);
+		boolean unresponsive = ClusterChecks.isUnresponsive(report.entry);
 		return report.up && !report.state.present() && (unresponsive || MissingViews.hasNoListener(report.entry))
 				&& ((unresponsive && NodeIds.isAttached(report.id))
 						|| this.reports.stream().anyMatch((other) -> other.state.suspected().contains(report.id)));

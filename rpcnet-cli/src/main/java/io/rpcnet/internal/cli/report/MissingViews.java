@@ -64,12 +64,7 @@ public final class MissingViews {
 		if (ClusterChecks.deniesAccess(entry)) {
 			return "access denied";
 		}
-		return isUnresponsive(entry) ? "no response" : "older RpcNet version";
-	}
-
-	// NOT_FOUND means that the view is newer than the node
-	public static boolean isUnresponsive(Json entry) {
-		return ClusterChecks.isUnresponsive(entry) && !entry.text("status").equals("NOT_FOUND");
+		return ClusterChecks.isUnresponsive(entry) ? "no response" : "no report";
 	}
 
 }

@@ -51,23 +51,6 @@ public record NodeClient(Connection connection, Duration timeout) implements Aut
 		return begun.stream().map((responses) -> read(responses).items()).toList();
 	}
 
-	/**
-	 * Return a view of each node. If this node is too old for that, return an entry with
-	 * its failure.
-	 */
-	public List<Json> optionalViews(String name) {
-		try {
-			return views(name).get(0);
-		}
-		catch (CallFailedException ex) {
-			if (!ex.isUnimplemented() && !ex.status().equals("NOT_FOUND")) {
-				throw ex;
-			}
-			return List.of(Json.EMPTY.with("node", Json.EMPTY.with("label", this.connection.address().toString()))
-				.with("status", ex.status()));
-		}
-	}
-
 	private Answers begin(String route, @Nullable Json argument) {
 		byte[] data = (argument != null) ? argument.toString().getBytes(StandardCharsets.UTF_8) : Frame.NOTHING;
 		return Answers.call(this.connection, Frame.REQUEST_RESPONSE,

@@ -1110,8 +1110,7 @@ class DiagnosisTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "UNIMPLEMENTED, older RpcNet version", "NOT_FOUND, older RpcNet version",
-			"UNAUTHENTICATED, access denied" })
+	@CsvSource({ "UNIMPLEMENTED, no report", "UNAUTHENTICATED, access denied" })
 	void originBehindANodeWithoutAReportIsUnknown(String status, String reason) {
 		Diagnosis diagnosis = of(node("a", made("a", "b", "REMOTE", "INTERNAL", 1)), absent("b", status));
 		assertThat(diagnosis.lines()).contains("  Origin unknown: b (" + reason + ")");

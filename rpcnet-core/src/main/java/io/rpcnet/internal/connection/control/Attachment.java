@@ -52,7 +52,6 @@ public record Attachment(byte[] node, Set<String> directors, Set<String> replaci
 	 */
 	public ByteBuf encode() {
 		ByteBuf out = writeLines(encodeDescription(this.node), DIRECTORS, this.directors);
-		// Even if it is empty: without the entry, a released director sends no notices
 		return writeLines(out, REPLACING, this.replacing);
 	}
 

@@ -26,14 +26,6 @@ class AttachmentTests {
 
 	private static final byte[] NODE = { 1, 2, 3 };
 
-	// Without the entry, a released director sends no notices and drops a drained worker
-	@Test
-	void workerSendsTheReplacedConnectionsEvenIfThereAreNone() {
-		assertThat(entry(new Attachment(NODE, Set.of("a"), Set.of()).encode(), "message/x.rpcnet.replacing.v0"))
-			.isEmpty();
-	}
-
-	// Without ids, a released worker sends no changes of its description
 	@Test
 	void directorSendsItsIdEvenIfItIsAlone() {
 		assertThat(entry(Attachment.Confirmation.of("a", Set.of()).encode(), "message/x.rpcnet.attached.v0"))

@@ -74,13 +74,10 @@ public record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, 
 		}
 		if (isProtobuf(entry.request()) || isProtobuf(entry.response())) {
 			return "its protobuf messages have no JSON form. Each node of the service needs the dependency "
-					+ "com.google.protobuf:protobuf-java-util, classes that were generated without the 'lite' option, "
-					+ "and a current version of RpcNet";
+					+ "com.google.protobuf:protobuf-java-util, and classes that were generated without the 'lite' option";
 		}
 		return (entry.request() != null && names(entry).isEmpty())
-				? "its parameter names are unknown. Compile the contract or the service with '-parameters', "
-						+ "or upgrade a worker whose catalog has no names"
-				: null;
+				? "its parameter names are unknown. Compile the contract or the service with '-parameters'" : null;
 	}
 
 	static boolean isChannel(Catalog.MethodEntry entry) {

@@ -48,12 +48,12 @@ import static org.awaitility.Awaitility.await;
  */
 final class RelayCluster implements AutoCloseable {
 
-	static final String OLD = "old";
+	private static final String OLD = "old";
 
-	static final String NEW = "new";
+	private static final String NEW = "new";
 
 	/** The only DNS name in the certificates of the directors. */
-	static final String DIRECTOR = "rpcnet-director";
+	private static final String DIRECTOR = "rpcnet-director";
 
 	private static final String USER = "ada";
 
@@ -111,28 +111,28 @@ final class RelayCluster implements AutoCloseable {
 	}
 
 	/** Replace the workers, and assert that no call fails. */
-	void replaceWorkers(String version, String... properties) throws Exception {
-		replace(this.workers, this.directors.size(), version, properties);
+	void upgradeWorkers() throws Exception {
+		upgrade(this.workers, this.directors.size());
 	}
 
 	/** Replace the directors, and assert that no call fails. */
-	void replaceDirectors(String version, String... properties) throws Exception {
-		replace(this.directors, this.workers.size(), version, properties);
+	void upgradeDirectors() throws Exception {
+		upgrade(this.directors, this.workers.size());
 	}
 
 	boolean workersReceiveTheToken() {
 		return this.till.hasToken(ANY_NODE).block(TIMEOUT);
 	}
 
-	private void replace(List<UpdatedNode> nodes, int links, String version, String... properties) throws Exception {
+	private void upgrade(List<UpdatedNode> nodes, int links) throws Exception {
 		for (UpdatedNode node : nodes) {
 			int attachments = attachments();
-			run(node, version, properties);
+			run(node, NEW);
 			awaitAttachments(attachments + links);
 			long answers = this.calls.answers();
 			await().atMost(TIMEOUT)
 				.until(() -> this.calls.answers() > answers + CALLS_PER_STEP || !this.calls.failures().isEmpty());
-			assertThat(this.calls.failures()).as("%s is replaced: %s", node.label(), version).isEmpty();
+			assertThat(this.calls.failures()).as("%s is upgraded", node.label()).isEmpty();
 		}
 	}
 
@@ -152,7 +152,7 @@ final class RelayCluster implements AutoCloseable {
 		return count;
 	}
 
-	private void run(UpdatedNode node, String version, String... properties) throws Exception {
+	private void run(UpdatedNode node, String version) throws Exception {
 		boolean director = this.directors.contains(node);
 		List<String> settings = common(director ? DIRECTOR : node.label());
 		settings.add("--spring.security.oauth2.resourceserver.jwt.public-key-location=file:"
@@ -161,13 +161,15 @@ final class RelayCluster implements AutoCloseable {
 		if (director) {
 			settings.addAll(UpdatedNode.membership(addresses(UpdatedNode::gossip)));
 			settings.addAll(List.of("--rpcnet.node.role=director", "--rpcnet.director.forward=relay.Till",
-					"--rpcnet.director.attach.[*]=relay.Till"));
+					"--rpcnet.director.attach.[*]=relay.Till",
+					"--rpcnet.director.withhold-tokens=" + !this.workersRelay));
 		}
 		else {
 			// No certificate contains this host name
 			settings.add("--rpcnet.node.attach-to=" + addresses(UpdatedNode::rpc).replace("127.0.0.1", "localhost"));
+			settings.addAll(List.of("--rpcnet.security.directors=" + DIRECTOR,
+					"--rpcnet.client.ssl.peer-identities=" + DIRECTOR));
 		}
-		settings.addAll(List.of(properties));
 		String classpath = "target/test-classes" + File.pathSeparator + this.directory.resolve(version).resolve("*");
 		node.startProgram(List.of("-cp", classpath, RelayProgram.class.getName(), director ? "director" : "worker"),
 				settings);

@@ -3,45 +3,38 @@ package io.rpcnet.deploy.released;
 import java.nio.file.Path;
 
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Upgrades directors and attached workers that relay tokens from the last release, under
- * load. The only properties that change are those of the steps in {@code CHANGELOG.md}.
+ * load.
  */
 @Tag("released")
 class ReleasedRelayIT {
 
-	private static final String LIST_DIRECTORS = "--rpcnet.security.directors=" + RelayCluster.DIRECTOR;
-
-	/** The certificates of the directors lack the host of {@code attach-to}. */
-	private static final String IDENTIFY_DIRECTORS = "--rpcnet.client.ssl.peer-identities=" + RelayCluster.DIRECTOR;
-
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private Path directory;
 
-	@Test
-	void whenWorkersListTheDirectorsFirstThenTokensAreWithheldWithoutAFailedCall() throws Exception {
-		try (RelayCluster cluster = new RelayCluster(this.directory, false)) {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void noCallLosesItsUser(boolean workersRelay) throws Exception {
+		try (RelayCluster cluster = new RelayCluster(this.directory, workersRelay)) {
 			cluster.start();
-			cluster.replaceWorkers(RelayCluster.OLD, LIST_DIRECTORS);
-			assertThat(cluster.workersReceiveTheToken()).isTrue();
-			cluster.replaceDirectors(RelayCluster.NEW);
-			cluster.replaceWorkers(RelayCluster.NEW, LIST_DIRECTORS, IDENTIFY_DIRECTORS);
-			assertThat(cluster.workersReceiveTheToken()).isFalse();
-		}
-	}
-
-	@Test
-	void whenWithholdingIsDisabledThenWorkersKeepRelayingWithoutAFailedCall() throws Exception {
-		try (RelayCluster cluster = new RelayCluster(this.directory, true)) {
-			cluster.start();
-			cluster.replaceWorkers(RelayCluster.NEW, LIST_DIRECTORS, IDENTIFY_DIRECTORS);
-			cluster.replaceDirectors(RelayCluster.NEW, "--rpcnet.director.withhold-tokens=false");
+			// Both orders, so that each version serves the other
+			if (workersRelay) {
+				cluster.upgradeWorkers();
+				cluster.upgradeDirectors();
+			}
+			else {
+				cluster.upgradeDirectors();
+				cluster.upgradeWorkers();
+			}
+			assertThat(cluster.workersReceiveTheToken()).isEqualTo(workersRelay);
 		}
 	}
 

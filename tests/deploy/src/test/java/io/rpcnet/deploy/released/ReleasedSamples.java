@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class ReleasedSamples {
 
 	/** The last release, or the commit or tag that {@code -Dreleased} selects. */
-	private static final String COMMIT = System.getProperty("released", "74626fd7");
+	private static final String COMMIT = System.getProperty("released", "a30a6eb5a");
 
 	private static final String BUILD = """
 			set -e

@@ -10,9 +10,10 @@ import java.util.stream.Stream;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.data.domain.Page;
 
 import io.rpcnet.deploy.drills.DrillAuthority;
@@ -24,7 +25,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Tests that released and current nodes exchange values in CBOR and JSON, directly and
- * through a director. Each side sends and reads as its own version does.
+ * through a director.
  */
 @Tag("released")
 class ReleasedValuesIT {
@@ -35,17 +36,12 @@ class ReleasedValuesIT {
 			> %1$s values: true
 			> %1$s stream: true
 			> %1$s file: [0, -1]
-			> %1$s long: %2$s
-			> %1$s uuid: %3$s and %4$s
-			> %1$s constant: %5$s
+			> %1$s long: %2$s and %2$s
+			> %1$s uuid: %3$s and %3$s
+			> %1$s constant: INVALID_ARGUMENT
 			> %1$s default: OTHER
-			> %1$s page: %6$s
+			> %1$s page: 3000
 			""";
-
-	private static final String TEXT = ValuesProgram.ID.toString();
-
-	/** What a {@code String} gets for the bytes that a released node sends. */
-	private static final String BASE64 = "AAAAAAAAAAEAAAAAAAAAAg==";
 
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private Path directory;
@@ -59,20 +55,11 @@ class ReleasedValuesIT {
 		this.authority = new DrillAuthority(this.directory);
 	}
 
-	@Test
-	void releasedCallerReachesCurrentNodes() throws Exception {
-		assertOutcomes("old", "new",
-				OUTCOMES.formatted("cbor", "Integer and Long", BASE64, TEXT, "INVALID_ARGUMENT", 3000)
-						+ OUTCOMES.formatted("json", "Integer and Integer", TEXT, TEXT, "INVALID_ARGUMENT", 3000));
-	}
-
-	@Test
-	void currentCallerReachesReleasedNodes() throws Exception {
-		assertOutcomes("new", "old", OUTCOMES.formatted("cbor", "Long and Integer", TEXT, BASE64, null, 2000)
-				+ OUTCOMES.formatted("json", "Integer and Integer", TEXT, TEXT, null, 2000));
-	}
-
-	private void assertOutcomes(String calling, String called, String expected) throws Exception {
+	@ParameterizedTest
+	@CsvSource({ "old, new", "new, old" })
+	void valuesArriveUnchanged(String calling, String called) throws Exception {
+		String expected = OUTCOMES.formatted("cbor", "Long", ValuesProgram.ID)
+				+ OUTCOMES.formatted("json", "Integer", ValuesProgram.ID);
 		try (UpdatedNode worker = new UpdatedNode("worker", this.directory);
 				UpdatedNode director = new UpdatedNode("director", this.directory);
 				UpdatedNode caller = new UpdatedNode("caller", this.directory)) {

@@ -43,33 +43,23 @@ final class TeamCluster implements AutoCloseable {
 
 	private List<String> membership;
 
-	/** Start only the director with the current library. */
-	void startEmpty(Path directory) throws Exception {
+	void start(Path directory) throws Exception {
 		this.directory = directory;
 		SampleJars.extractLibraries(ReleasedSamples.build(), this.directory.resolve(OLD));
 		SampleJars.extractLibraries(Path.of("../.."), this.directory.resolve(NEW));
 		int seed = FreePorts.next();
 		this.membership = UpdatedNode.membership("127.0.0.1:" + seed);
 		startDirector(NEW, seed);
-	}
-
-	void start(Path directory) throws Exception {
-		startEmpty(directory);
 		startDirector(OLD, 0);
 		for (String version : List.of(NEW, OLD)) {
-			startWorkers(version, "worker");
+			startWorker(version, "member", this.membership);
+			startWorker(version, "attached",
+					List.of("--rpcnet.node.attach-to=" + String.join(",", this.directors.values())));
 		}
 		for (String version : List.of(NEW, OLD)) {
 			awaitLog(version + "-director", "new-attached is attached", "old-attached is attached",
 					"Node new-member (WORKER, UP) joined", "Node old-member (WORKER, UP) joined");
 		}
-	}
-
-	/** Start a member and an attached worker in a mode of {@link TeamProgram}. */
-	void startWorkers(String version, String mode, String... properties) throws Exception {
-		startWorker(version, "member", mode, Stream.concat(this.membership.stream(), Stream.of(properties)).toList());
-		String attachTo = "--rpcnet.node.attach-to=" + String.join(",", this.directors.values());
-		startWorker(version, "attached", mode, Stream.concat(Stream.of(attachTo), Stream.of(properties)).toList());
 	}
 
 	String callThrough(String caller, String director) throws Exception {
@@ -98,8 +88,8 @@ final class TeamCluster implements AutoCloseable {
 		awaitLog(version + "-director", "Started ");
 	}
 
-	private void startWorker(String version, String kind, String mode, List<String> properties) throws Exception {
-		run(version, kind, mode, properties, "--rpcnet.node.role=worker", "--rpcnet.server.port=0",
+	private void startWorker(String version, String kind, List<String> properties) throws Exception {
+		run(version, kind, "worker", properties, "--rpcnet.node.role=worker", "--rpcnet.server.port=0",
 				"--rpcnet.cluster.port=0", "--rpcnet.node.tags.name=%s-%s".formatted(version, kind),
 				"--rpcnet.server.handlers.contracts[team.Stock].methods.watch.max-concurrent-requests=1");
 		awaitLog(version + "-" + kind, "Started ");

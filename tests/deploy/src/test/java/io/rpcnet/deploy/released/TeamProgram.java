@@ -2,14 +2,12 @@ package io.rpcnet.deploy.released;
 
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.transport.ReceiverContext;
 import io.micrometer.observation.transport.SenderContext;
-import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -31,49 +29,28 @@ import io.rpcnet.observability.RpcServerObservationContext;
  */
 public final class TeamProgram {
 
-	/** The mode of a worker whose runner never returns. */
-	static final String CONSUMER = "consumer";
-
-	/** The mode of a caller that opens streams to any worker until one is rejected. */
-	static final String ANY_WORKER = "any";
-
 	private TeamProgram() {
 	}
 
 	/**
 	 * Run the program.
-	 * @param arguments {@code worker}, {@code director}, {@link #CONSUMER},
-	 * {@link #ANY_WORKER}, or the names of the workers to call, with commas; then
-	 * properties
+	 * @param arguments {@code worker}, {@code director}, or the names of the workers to
+	 * call, with commas; then properties
 	 */
 	public static void main(String[] arguments) {
 		Class<?> application = switch (arguments[0]) {
 			case "worker" -> Worker.class;
-			case CONSUMER -> QueueConsumer.class;
 			case "director" -> Director.class;
 			default -> Caller.class;
 		};
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(application).web(WebApplicationType.NONE)
 			.run(arguments);
-		if (arguments[0].equals(ANY_WORKER)) {
-			try (context) {
-				fill(context.getBean(Stock.class));
-			}
-		}
-		else if (application == Caller.class) {
+		if (application == Caller.class) {
 			try (context) {
 				Stream.of(arguments[0].split(",")).forEach((worker) -> call(context.getBean(Stock.class), worker));
 				System.out.println("payouts: " + outcome(context.getBean(Payouts.class).pay()));
 			}
 		}
-	}
-
-	private static void fill(Stock stock) {
-		int open = 0;
-		while (outcome(stock.watch(RpcContext.ofTags(Map.of())).cache().next()).equals("unlimited")) {
-			open++;
-		}
-		System.out.println("open streams: " + open);
 	}
 
 	private static void call(Stock stock, String name) {
@@ -180,16 +157,6 @@ public final class TeamProgram {
 	@EnableAutoConfiguration
 	@Import({ TeamService.class, TenantPropagator.class })
 	static class Worker {
-
-	}
-
-	@Import(Worker.class)
-	static class QueueConsumer implements CommandLineRunner {
-
-		@Override
-		public void run(String... arguments) throws InterruptedException {
-			new CountDownLatch(1).await();
-		}
 
 	}
 
