@@ -1,8 +1,12 @@
 package io.rpcnet.internal.contract;
 
+import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
 import org.jspecify.annotations.Nullable;
@@ -10,47 +14,55 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects a caller whose interface has the right route, but another meaning.
  * <p>
- * A typed client sends three hashes in one {@code long}. From the highest bits, they are
- * those of the qualified name of an unnamed interface, of the sorted parameter names, and
- * of the names in order. A hash of 0 is not compared. An instance is the server's side of
- * one method, and compares without allocating.
+ * A typed client sends a hash of the qualified name of an unnamed interface, and a hash
+ * of each parameter name. An instance is the server's side of one method, and compares
+ * without allocating.
+ *
+ * @see "The page 'Wire protocol' of the guide"
  */
 public final class CallerSignature {
 
 	private static final int TYPE_BITS = 20;
 
-	private static final int NAMES_BITS = 24;
+	/** The hash of the interface is in the highest bits, and the others are ignored. */
+	private static final int TYPE_SHIFT = Long.SIZE - TYPE_BITS;
 
-	private static final int ORDER_BITS = 20;
+	/** The length of 24 bits in Base64. */
+	private static final int NAME_LENGTH = 4;
 
-	private static final int PARAMETER_BITS = NAMES_BITS + ORDER_BITS;
+	/** As many hashes fit into a routing tag. */
+	private static final int MAX_SENT_NAMES = 63;
 
 	private final long type;
 
 	private final List<String> names;
 
-	/**
-	 * The hashes of the first two or more parameters, because an older caller has fewer.
-	 */
-	private final long[] prefixes;
+	private final String hashes;
 
 	/**
 	 * Prepare the comparisons for an exported method.
 	 * @param contract the interface or class of the contract
 	 */
 	public CallerSignature(Class<?> contract, ContractMethod method) {
-		this.type = typeHash(contract);
+		this.type = ofType(contract);
 		this.names = names(method);
-		this.prefixes = new long[Math.max(0, this.names.size() - 1)];
-		for (int i = 0; i < this.prefixes.length; i++) {
-			this.prefixes[i] = parameterHashes(this.names.subList(0, i + 2));
-		}
+		this.hashes = hashes(this.names.stream());
 	}
 
-	/** Return what a typed client sends, which is 0 if there is nothing to compare. */
-	public static long of(Class<?> contract, ContractMethod method) {
-		List<String> names = names(method);
-		return (typeHash(contract) << PARAMETER_BITS) | ((names.size() > 1) ? parameterHashes(names) : 0);
+	/** Return what a typed client sends for its interface, which is 0 if it is named. */
+	public static long ofType(Class<?> contract) {
+		return Contract.isNamed(contract) ? 0
+				: Math.max(1, checksum(contract.getName()) % (1L << TYPE_BITS)) << TYPE_SHIFT;
+	}
+
+	/** Return what a typed client sends for its parameters, which may be empty. */
+	public static String ofParameters(ContractMethod method) {
+		return ofParameters(names(method));
+	}
+
+	/** Return what a caller sends for parameters with these names. */
+	public static String ofParameters(List<String> names) {
+		return hashes(names.stream().limit(MAX_SENT_NAMES));
 	}
 
 	// A class has the names of all parameters, or of none
@@ -58,42 +70,51 @@ public final class CallerSignature {
 		return method.values().stream().map(ContractMethod.Parameter::name).filter(Objects::nonNull).toList();
 	}
 
-	private static long typeHash(Class<?> contract) {
-		return Contract.isNamed(contract) ? 0 : hash(contract.getName(), TYPE_BITS);
+	private static String hashes(Stream<String> names) {
+		ByteArrayOutputStream hashes = new ByteArrayOutputStream();
+		names.forEach(
+				(name) -> hashes.write(ByteBuffer.allocate(Integer.BYTES).putInt((int) checksum(name)).array(), 1, 3));
+		return Base64.getUrlEncoder().encodeToString(hashes.toByteArray());
 	}
 
-	private static long parameterHashes(List<String> names) {
-		return (hash(String.join(",", names.stream().sorted().toList()), NAMES_BITS) << ORDER_BITS)
-				| hash(String.join(",", names), ORDER_BITS);
-	}
-
-	private static long hash(String text, int bits) {
+	private static long checksum(String text) {
 		CRC32 checksum = new CRC32();
 		checksum.update(text.getBytes(StandardCharsets.UTF_8));
-		return Math.max(1, lowest(checksum.getValue(), bits));
+		return checksum.getValue();
 	}
 
-	private static long lowest(long value, int bits) {
-		return value & ((1L << bits) - 1);
+	/** Return the names of the server's parameters, or none if they are unknown. */
+	public List<String> names() {
+		return this.names;
+	}
+
+	/** Return the hashes of these names. */
+	public String hashes() {
+		return this.hashes;
 	}
 
 	/** Return whether both sides have unnamed types that share only their simple name. */
 	public boolean isOtherInterface(long sent) {
-		long other = sent >>> PARAMETER_BITS;
-		return other != 0 && this.type != 0 && other != this.type;
+		long other = sent >>> TYPE_SHIFT;
+		return other != 0 && this.type != 0 && other != this.type >>> TYPE_SHIFT;
 	}
 
 	/**
-	 * Compare the order of the caller's parameters.
-	 * @return the server's order if the caller has the same names in another, or else
-	 * null
+	 * Find a parameter that the caller has at another position. A name that the server
+	 * does not have is that of a renamed or appended parameter.
+	 * @param sent the hashes of the caller's names
+	 * @return the name of the first such parameter, or null if there is none
 	 */
-	public @Nullable List<String> expectedOrder(long sent) {
-		long other = lowest(sent, PARAMETER_BITS);
-		if (lowest(other, ORDER_BITS) != 0) {
-			for (long own : this.prefixes) {
-				if (own >>> ORDER_BITS == other >>> ORDER_BITS) {
-					return (own != other) ? this.names : null;
+	public @Nullable String findMoved(String sent) {
+		if (this.hashes.startsWith(sent)) {
+			return null;
+		}
+		for (int other = 0; other < sent.length(); other += NAME_LENGTH) {
+			if (!this.hashes.regionMatches(other, sent, other, NAME_LENGTH)) {
+				for (int own = 0; own < this.hashes.length(); own += NAME_LENGTH) {
+					if (this.hashes.regionMatches(own, sent, other, NAME_LENGTH)) {
+						return this.names.get(own / NAME_LENGTH);
+					}
 				}
 			}
 		}

@@ -102,7 +102,7 @@ final class ForwardedContract {
 	private Supplier<ClientMethod.Policy> policy(CallMetadata request, @Nullable String dataMimeType) {
 		boolean repeatable = request.repeatable();
 		RouteMetadata metadata = new RouteMetadata(request.route(), request.version(), dataMimeType, repeatable,
-				request.arguments(), request.signature());
+				request.arguments(), request.signature(), request.parameters());
 		return this.settings.derive((current) -> {
 			RetryPolicy retry = current.contract(workers().contract()).retry();
 			return new ClientMethod.Policy(new CallSettings(Duration.ZERO, "", false, Map.of(),

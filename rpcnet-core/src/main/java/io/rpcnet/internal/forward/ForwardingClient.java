@@ -213,8 +213,8 @@ public final class ForwardingClient implements AutoCloseable {
 				Objects.requireNonNull(this.codecs.get(interaction)));
 		if (exported && (this.routes.size() < MAX_ROUTES || knows(route))) {
 			Variant added = new Variant(version, request.metadata().fromRegion(), request.metadata().repeatable(),
-					request.metadata().arguments(), request.metadata().signature(), dataMimeType, interaction, contract,
-					prepared);
+					request.metadata().arguments(), request.metadata().signature(), request.metadata().parameters(),
+					dataMimeType, interaction, contract, prepared);
 			this.routes.merge(route, new Variant[] { added }, (known, single) -> (known.length < MAX_VARIANTS)
 					? ObjectUtils.addObjectToArray(known, added) : known);
 		}
@@ -266,14 +266,16 @@ public final class ForwardingClient implements AutoCloseable {
 	 * @param fromRegion whether the requests come from another region
 	 * @param repeatable whether the requests may be sent to several nodes
 	 * @param arguments how the requests carry their arguments
-	 * @param signature the signature of their caller
+	 * @param signature the hash of their caller's interface
+	 * @param parameters the hashes of its parameter names
 	 * @param dataMimeType the format of the payloads
 	 * @param interaction the interaction of the request
 	 * @param contract the contract of the route
 	 * @param method sends the requests
 	 */
 	private record Variant(int version, boolean fromRegion, boolean repeatable, ArgumentForm arguments, long signature,
-			String dataMimeType, Interaction interaction, ForwardedContract contract, ClientMethod method) {
+			String parameters, String dataMimeType, Interaction interaction, ForwardedContract contract,
+			ClientMethod method) {
 
 		boolean fits(ForwardedRequest request, Interaction requested) {
 			return this.interaction == requested && this.version == request.metadata().version()
@@ -281,6 +283,7 @@ public final class ForwardingClient implements AutoCloseable {
 					&& this.repeatable == request.metadata().repeatable()
 					&& this.arguments == request.metadata().arguments()
 					&& this.signature == request.metadata().signature()
+					&& this.parameters.equals(request.metadata().parameters())
 					&& this.dataMimeType.equals(request.dataMimeType());
 		}
 

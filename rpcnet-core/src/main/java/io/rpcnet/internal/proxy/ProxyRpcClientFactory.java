@@ -241,7 +241,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 		boolean fixed = !own.addresses().isEmpty();
 		String contract = method.service();
 		int version = called.version();
-		long signature = CallerSignature.of(called.type(), method);
+		long signature = CallerSignature.ofType(called.type());
 		NodeSelector selector = new MethodAwareSelector(nodes, method.route(), version, signature,
 				method.interaction() == Interaction.FIRE_AND_FORGET);
 		return new ClientMethod(method, version, codec, selector, policy(method, version, signature, codec, Map.of()),
@@ -260,8 +260,9 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 		Map<String, String> tags = own.of(method, chosen).tags();
 		return this.policies.derive((current) -> {
 			CallSettings settings = current.contract(method.service()).of(method, chosen).withTags(tags);
-			return new ClientMethod.Policy(settings, new RouteMetadata(method.route(), version, mimeType,
-					settings.retry().allowsRetries(), codec.arguments().form(), signature));
+			return new ClientMethod.Policy(settings,
+					new RouteMetadata(method.route(), version, mimeType, settings.retry().allowsRetries(),
+							codec.arguments().form(), signature, CallerSignature.ofParameters(method)));
 		});
 	}
 
@@ -275,7 +276,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 						.formatted(plain.name()));
 		}
 		return plain.with((method) -> method.with(policy(method.contractMethod(), method.version(),
-				CallerSignature.of(plain.type(), method.contractMethod()), method.codec(), tags)));
+				CallerSignature.ofType(plain.type()), method.codec(), tags)));
 	}
 
 	/**

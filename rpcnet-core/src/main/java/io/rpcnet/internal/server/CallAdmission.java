@@ -1,7 +1,6 @@
 package io.rpcnet.internal.server;
 
 import java.util.IdentityHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -119,17 +118,17 @@ final class CallAdmission {
 	}
 
 	/**
-	 * Check the order of the parameters. Call after the admission, because the failure
-	 * discloses their names.
-	 * @throws RpcException if the caller declares them in another order
+	 * Check the positions of the parameters. Call after the admission, because the
+	 * failure discloses their names.
+	 * @throws RpcException if the caller declares one at another position
 	 */
 	void checkParameters(ServiceMethod method, CallMetadata request) {
-		List<String> expected = method.signature().expectedOrder(request.signature());
-		if (expected != null) {
+		String moved = method.signature().findMoved(request.parameters());
+		if (moved != null) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
-					("The caller declares the parameters of '%s' in another order than %s, but arguments are passed by position. "
-							+ "Declare them in the order (%s).")
-						.formatted(request.route(), node(), String.join(", ", expected)));
+					("The caller declares the parameters of '%s' in another order than %s, but arguments are passed by position: '%s' has moved. "
+							+ "Declare them in the order (%s). To remove or insert a parameter while earlier callers run, add a new method.")
+						.formatted(request.route(), node(), moved, String.join(", ", method.signature().names())));
 		}
 	}
 

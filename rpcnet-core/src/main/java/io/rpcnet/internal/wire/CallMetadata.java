@@ -40,8 +40,8 @@ import io.rpcnet.RpcException;
  * @param onlyToStart whether the remaining time of a one-way call does not limit a
  * handler that has started
  * @param arguments how the request carries its arguments
- * @param signature the hashes of the caller's interface and parameter names, or 0 for
- * none
+ * @param signature the hash of the caller's interface, or 0 for none
+ * @param parameters the hashes of the caller's parameter names, or an empty string
  * @see RouteMetadata
  * @see "RSocket extensions: Composite Metadata, Routing, Per-Stream Data MIME Types"
  */
@@ -49,7 +49,7 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 		long remainingMillis, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
 		boolean fromRegion, boolean oneWay, boolean repeatable, boolean onlyToStart, ArgumentForm arguments,
-		long signature) {
+		long signature, String parameters) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.
@@ -83,6 +83,8 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 
 	/** The name of the tag, and 16 hexadecimal digits. */
 	static final int SIGNATURE_TAG_BYTES = 18;
+
+	static final String PARAMETERS_TAG = "p=";
 
 	static final char REPEATABLE_TAG = 'r';
 
@@ -138,8 +140,8 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 	}
 
 	/**
-	 * Read the metadata of a request as {@link #decode(ByteBuf)} does, without creating a
-	 * string for a known route.
+	 * Read the metadata of a request as {@link #decode(ByteBuf)} does, without creating
+	 * strings for a known route.
 	 * @param metadata the composite metadata; its reader index moves to the end, and it
 	 * is not released
 	 * @param known the names of known routes

@@ -28,11 +28,11 @@ final class CallMetadataReader {
 	/** The trace version that W3C Trace Context forbids. */
 	private static final int INVALID_TRACE_VERSION = 0xFF;
 
-	private static final boolean[] REQUEST_ID_LETTERS = new boolean[Byte.MAX_VALUE + 1];
+	private static final boolean[] PLAIN_LETTERS = new boolean[Byte.MAX_VALUE + 1];
 
 	static {
 		"ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789._-".chars()
-			.forEach((letter) -> REQUEST_ID_LETTERS[letter] = true);
+			.forEach((letter) -> PLAIN_LETTERS[letter] = true);
 	}
 
 	private final byte[] bytes;
@@ -79,6 +79,8 @@ final class CallMetadataReader {
 
 	private long signature;
 
+	private String parameters = "";
+
 	CallMetadataReader(byte[] bytes, RouteNames known) {
 		this.bytes = bytes;
 		this.known = known;
@@ -93,7 +95,7 @@ final class CallMetadataReader {
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remainingMillis,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
 				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.onlyToStart,
-				this.arguments, this.signature);
+				this.arguments, this.signature, this.parameters);
 	}
 
 	private int entry(int start, int end) {
@@ -201,6 +203,9 @@ final class CallMetadataReader {
 					&& this.bytes[tag + 1] == '=') {
 				this.signature = signature(tag + CallMetadata.SIGNATURE_TAG.length(), tagEnd);
 			}
+			else if (isParameters(tag, tagEnd)) {
+				this.parameters = this.known.get(this.bytes, tag + CallMetadata.PARAMETERS_TAG.length(), tagEnd);
+			}
 			position = tagEnd;
 		}
 	}
@@ -215,6 +220,11 @@ final class CallMetadataReader {
 			value = value << 4 | HexFormat.fromHexDigit(unsigned(i));
 		}
 		return value;
+	}
+
+	// Four characters for each name, which a director can pass on as they are
+	private boolean isParameters(int from, int to) {
+		return (to - from) % 4 == 2 && this.bytes[from] == 'p' && this.bytes[from + 1] == '=' && isPlain(from + 2, to);
 	}
 
 	private boolean isVersion(int from, int to) {
@@ -301,13 +311,17 @@ final class CallMetadataReader {
 	}
 
 	private boolean isRequestId(int from, int to) {
+		return from < to && to - from <= LONGEST_REQUEST_ID && isPlain(from, to);
+	}
+
+	private boolean isPlain(int from, int to) {
 		for (int i = from; i < to; i++) {
 			byte letter = this.bytes[i];
-			if (letter < 0 || !REQUEST_ID_LETTERS[letter]) {
+			if (letter < 0 || !PLAIN_LETTERS[letter]) {
 				return false;
 			}
 		}
-		return from < to && to - from <= LONGEST_REQUEST_ID;
+		return true;
 	}
 
 	private int unsigned(int position) {

@@ -55,6 +55,8 @@ public final class RouteMetadata {
 
 	private final long signature;
 
+	private final String parameters;
+
 	/** The common part: everything before the length of the call header. */
 	private final byte[] prefix;
 
@@ -65,7 +67,7 @@ public final class RouteMetadata {
 	 * @param dataMimeType the format of the payloads, or null for the connection's
 	 */
 	public RouteMetadata(String route, int version, @Nullable String dataMimeType) {
-		this(route, version, dataMimeType, false, ArgumentForm.UNKNOWN, 0);
+		this(route, version, dataMimeType, false, ArgumentForm.UNKNOWN, 0, "");
 	}
 
 	/**
@@ -75,22 +77,25 @@ public final class RouteMetadata {
 	 * @param dataMimeType the format of the payloads, or null for the connection's
 	 * @param repeatable whether a director may send the requests to several nodes
 	 * @param arguments how the requests carry their arguments
-	 * @param signature the hashes of the caller's interface and parameter names, or 0 for
-	 * none
+	 * @param signature the hash of the caller's interface, or 0 for none
+	 * @param parameters the hashes of the caller's parameter names, or an empty string
 	 */
 	public RouteMetadata(String route, int version, @Nullable String dataMimeType, boolean repeatable,
-			ArgumentForm arguments, long signature) {
+			ArgumentForm arguments, long signature, String parameters) {
 		this.route = route;
 		this.version = version;
 		this.dataMimeType = dataMimeType;
 		this.repeatable = repeatable;
 		this.signature = signature;
+		this.parameters = parameters;
 		ByteBuf out = Unpooled.buffer();
 		byte[] name = route.getBytes(StandardCharsets.UTF_8);
 		byte[] tag = (CallMetadata.VERSION_TAG + version).getBytes(StandardCharsets.US_ASCII);
+		String names = parameters.isEmpty() ? "" : CallMetadata.PARAMETERS_TAG + parameters;
 		int length = 1 + name.length + ((version > 0) ? 1 + tag.length : 0) + (repeatable ? 2 : 0)
 				+ ((arguments != ArgumentForm.UNKNOWN) ? arguments.tagsLength() : 0)
-				+ ((signature != 0) ? 1 + CallMetadata.SIGNATURE_TAG_BYTES : 0);
+				+ ((signature != 0) ? 1 + CallMetadata.SIGNATURE_TAG_BYTES : 0)
+				+ (names.isEmpty() ? 0 : 1 + names.length());
 		out.writeByte(CallMetadata.WELL_KNOWN | CallMetadata.ROUTING).writeMedium(length);
 		out.writeByte(name.length).writeBytes(name);
 		if (version > 0) {
@@ -107,6 +112,9 @@ public final class RouteMetadata {
 			out.writeCharSequence(CallMetadata.SIGNATURE_TAG + HexFormat.of().toHexDigits(signature),
 					StandardCharsets.US_ASCII);
 		}
+		if (!names.isEmpty()) {
+			out.writeByte(names.length()).writeCharSequence(names, StandardCharsets.US_ASCII);
+		}
 		if (dataMimeType != null) {
 			writeDataMimeType(out, dataMimeType);
 		}
@@ -117,7 +125,7 @@ public final class RouteMetadata {
 	/** Return the metadata of requests to the same route that have another form. */
 	public RouteMetadata with(ArgumentForm arguments) {
 		return new RouteMetadata(this.route, this.version, this.dataMimeType, this.repeatable, arguments,
-				this.signature);
+				this.signature, this.parameters);
 	}
 
 	private static void writeDataMimeType(ByteBuf out, String mimeType) {

@@ -8,8 +8,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash table from the bytes of a route's name to its string, so that requests to known
- * routes create no string. Immutable.
+ * A hash table from the bytes of a routing tag to its string, so that requests to known
+ * routes create no strings. Immutable.
  */
 public final class RouteNames {
 
@@ -22,7 +22,7 @@ public final class RouteNames {
 
 	/**
 	 * Create the table.
-	 * @param names the names of the routes
+	 * @param names the names of the routes, and the hashes of their parameter names
 	 */
 	public RouteNames(Collection<String> names) {
 		this.table = new Name[Integer.highestOneBit(Math.max(1, names.size())) * 4];
@@ -50,7 +50,7 @@ public final class RouteNames {
 	}
 
 	/**
-	 * Return the string of a UTF-8 name: the existing one for a known route, otherwise a
+	 * Return the string of a UTF-8 name: the existing one for a known name, otherwise a
 	 * new one.
 	 */
 	String get(byte[] bytes, int from, int to) {

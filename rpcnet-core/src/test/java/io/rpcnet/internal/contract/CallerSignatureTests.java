@@ -4,11 +4,15 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 
 import javax.tools.ToolProvider;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.stereotype.Controller;
 
 import io.rpcnet.RpcContext;
@@ -26,7 +30,13 @@ class CallerSignatureTests {
 	// Nodes of different versions compare these values
 	@Test
 	void hashesAreThoseOfTheProtocolReference() {
-		assertThat(Long.toHexString(sent(Bank.class))).isEqualTo("19352e09e375d63a");
+		assertThat(Long.toHexString(sent(Bank.class))).isEqualTo("1935200000000000");
+		assertThat(parameters(Swapped.class)).isEqualTo("h9LEGqFw");
+	}
+
+	@Test
+	void lowerBitsOfTheInterfaceHashAreIgnored() {
+		assertThat(this.server.isOtherInterface(0x19352e09e375d63aL)).isFalse();
 	}
 
 	@Test
@@ -43,18 +53,39 @@ class CallerSignatureTests {
 		assertThat(server(Teller.class).isOtherInterface(sent(Named.class))).isFalse();
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			from to cents        |
+			from to              |
+			from to cents note   |
+			payer payee amount   |
+			from payee cents     |
+			to from              | to
+			to                   | to
+			from cents           | cents
+			tenant from to cents | from
+			from to note cents   | cents
+			""")
+	void knownNameAtAnotherPositionIsFound(String caller, String moved) {
+		assertThat(this.server.findMoved(CallerSignature.ofParameters(List.of(caller.split(" "))))).isEqualTo(moved);
+	}
+
 	@Test
-	void otherOrderIsFoundAlthoughTheServerHasAppendedAParameter() {
-		assertThat(this.server.expectedOrder(sent(Swapped.class))).containsExactly("from", "to", "cents");
-		assertThat(this.server.expectedOrder(sent(Earlier.class))).isNull();
-		assertThat(server(Earlier.class).expectedOrder(sent(Bank.class))).isNull();
+	void parameterThatIsNotSentHasNoPosition() {
+		assertThat(this.server.findMoved(parameters(Earlier.class))).isNull();
+		assertThat(server(Earlier.class).findMoved(parameters(Bank.class))).isNull();
+	}
+
+	@Test
+	void namesOfTheLongestSignatureFitIntoATag() {
+		assertThat("p=" + CallerSignature.ofParameters(Collections.nCopies(255, "name"))).hasSize(254);
 	}
 
 	@Test
 	void missingSignatureIsNotCompared() {
 		assertThat(sent(Named.class)).isZero();
 		assertThat(this.server.isOtherInterface(0)).isFalse();
-		assertThat(this.server.expectedOrder(0)).isNull();
+		assertThat(this.server.findMoved("")).isNull();
 	}
 
 	@Test
@@ -65,8 +96,8 @@ class CallerSignatureTests {
 			.isZero();
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { directory.toUri().toURL() })) {
 			Class<?> nameless = loader.loadClass("Bank");
-			assertThat(this.server.expectedOrder(sent(nameless))).isNull();
-			assertThat(server(nameless).expectedOrder(sent(Bank.class))).isNull();
+			assertThat(this.server.findMoved(parameters(nameless))).isNull();
+			assertThat(server(nameless).findMoved(parameters(Bank.class))).isNull();
 			assertThat(this.server.isOtherInterface(sent(nameless))).isTrue();
 		}
 	}
@@ -76,7 +107,11 @@ class CallerSignatureTests {
 	}
 
 	private static long sent(Class<?> contract) {
-		return CallerSignature.of(contract, Contract.of(contract).methods().get(0));
+		return CallerSignature.ofType(contract);
+	}
+
+	private static String parameters(Class<?> contract) {
+		return CallerSignature.ofParameters(Contract.of(contract).methods().get(0));
 	}
 
 	interface Bank {

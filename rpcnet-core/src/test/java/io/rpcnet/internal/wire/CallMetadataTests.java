@@ -40,11 +40,11 @@ class CallMetadataTests {
 
 	@Test
 	void whatIsWrittenIsRead() {
-		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true, ArgumentForm.VALUE, -2).encode("id-1",
-				1500, Map.of("text/x.tenant", "acme"));
+		ByteBuf written = new RouteMetadata("a.B.c", 2, "application/json", true, ArgumentForm.VALUE, -2, "ab-_")
+			.encode("id-1", 1500, Map.of("text/x.tenant", "acme"));
 		assertThat(CallMetadata.decode(written)).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json",
 				1500, null, null, Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false, false, true,
-				false, ArgumentForm.VALUE, -2));
+				false, ArgumentForm.VALUE, -2, "ab-_"));
 	}
 
 	@Test
@@ -132,9 +132,23 @@ class CallMetadataTests {
 
 	@Test
 	void markOfAnItemKeepsTheSignature() {
-		RouteMetadata signed = new RouteMetadata("a.B.c", 2, null, false, ArgumentForm.NONE, 7);
-		assertThat(CallMetadata.decode(signed.with(ArgumentForm.ITEM).encode("id-1", 1, Map.of())).signature())
-			.isEqualTo(7);
+		RouteMetadata signed = new RouteMetadata("a.B.c", 2, null, false, ArgumentForm.NONE, 7, "abcd");
+		assertThat(CallMetadata.decode(signed.with(ArgumentForm.ITEM).encode("id-1", 1, Map.of())))
+			.returns(7L, CallMetadata::signature)
+			.returns("abcd", CallMetadata::parameters);
+	}
+
+	@Test
+	void randomParameterNamesAreReadOnlyIfTheyCanBeForwarded() {
+		Random random = new Random(42);
+		for (int round = 0; round < 20_000; round++) {
+			StringBuilder hashes = new StringBuilder("Az9-".repeat(1 + random.nextInt(62)));
+			int position = random.nextInt(hashes.length());
+			String text = hashes
+				.replace(position, position + random.nextInt(3), Character.toString(random.nextInt(256)))
+				.toString();
+			assertThat(withTag("p=" + text).parameters()).isEqualTo(text.matches("([\\w.-]{4})+") ? text : "");
+		}
 	}
 
 	private static CallMetadata withTag(String tag) {
@@ -152,7 +166,7 @@ class CallMetadataTests {
 	void whatIsNotSaidIsNotRead() {
 		assertThat(CallMetadata.decode(metadata()))
 			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, RouteMetadata.ANY_TIME, null, null, Map.of(),
-					Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN, 0));
+					Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN, 0, ""));
 	}
 
 	@Test

@@ -21,6 +21,7 @@ import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.page.CallResult;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.connection.NoticeReader;
+import io.rpcnet.internal.contract.CallerSignature;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.NodeManagement;
 import io.rpcnet.internal.operations.view.Member;
@@ -41,10 +42,14 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 	private static final Duration TIME_LIMIT = Duration.ofSeconds(10);
 
 	Json call(MethodCall call) {
-		boolean bytes = this.catalog.returnsBytes(call);
+		Json method = this.catalog.method(call);
+		boolean bytes = method.at("response").at("contentEncoding").text().equals("binary");
+		RouteMetadata route = new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false,
+				ArgumentForm.DESCRIBED, 0,
+				CallerSignature.ofParameters(method.items("parameterNames").stream().map(Json::text).toList()));
 		CallResult result = new CallResult();
 		try {
-			collect(sendToAllowedNode(call, result), bytes, result);
+			collect(sendToAllowedNode(call, route, result), bytes, result);
 		}
 		catch (RpcException ex) {
 			result.fail(ErrorFields.of(ex));
@@ -52,12 +57,12 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 		return result.json();
 	}
 
-	private List<Signal<byte[]>> sendToAllowedNode(MethodCall call, CallResult result) {
+	private List<Signal<byte[]>> sendToAllowedNode(MethodCall call, RouteMetadata route, CallResult result) {
 		RpcException failure = new RpcException(RpcStatus.UNAVAILABLE,
 				"No node serves '%s' in version %d.".formatted(Printable.text(call.contract()), call.version()));
 		for (NodeReadiness required : List.of(NodeReadiness.READY, NodeReadiness.NO_WORKER)) {
 			for (Member node : find(call)) {
-				List<Signal<byte[]>> signals = send(node, call, required);
+				List<Signal<byte[]>> signals = send(node, call, route, required);
 				if (signals.isEmpty() || !(signals.get(0).getThrowable() instanceof ExcludedNodeException excluded)) {
 					result.calledNode(node.label());
 					return signals;
@@ -86,10 +91,8 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 	}
 
 	/** Return the signals until the call ends or reaches a limit. */
-	private List<Signal<byte[]>> send(Member node, MethodCall call, NodeReadiness required) {
+	private List<Signal<byte[]>> send(Member node, MethodCall call, RouteMetadata route, NodeReadiness required) {
 		byte[] payload = (call.arguments() != null) ? call.arguments().getBytes(StandardCharsets.UTF_8) : new byte[0];
-		RouteMetadata route = new RouteMetadata(call.route(), call.version(), PayloadCodecs.JSON, false,
-				ArgumentForm.DESCRIBED, 0);
 		Flux<byte[]> items = this.nodes.others()
 			.call(node, route, payload, call.stream(),
 					(connection) -> requireAllowed(node, call.contract(), connection, required));

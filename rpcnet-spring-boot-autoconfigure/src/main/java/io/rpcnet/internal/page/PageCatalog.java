@@ -39,17 +39,18 @@ final class PageCatalog {
 	}
 
 	/**
-	 * Return whether the response of a method is raw bytes instead of JSON.
+	 * Return the description of a method, which is empty if it is unknown.
 	 */
-	boolean returnsBytes(MethodCall call) {
+	Json method(MethodCall call) {
 		return describe().at("contracts")
 			.items()
 			.stream()
 			.filter((contract) -> contract.at("name").text().equals(call.contract())
 					&& contract.at("version").number() == call.version())
 			.flatMap((contract) -> contract.at("methods").items().stream())
-			.anyMatch((method) -> call.route().equals(call.contract() + "." + method.at("name").text())
-					&& method.at("response").at("contentEncoding").text().equals("binary"));
+			.filter((method) -> call.route().equals(call.contract() + "." + method.at("name").text()))
+			.findFirst()
+			.orElse(Json.EMPTY);
 	}
 
 	private Json request(Json node, String contract) {

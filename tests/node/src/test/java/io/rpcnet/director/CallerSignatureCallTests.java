@@ -153,6 +153,19 @@ class CallerSignatureCallTests {
 		assertThat(executed).isEmpty();
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void removedAndInsertedParametersAreRejected(Path path) {
+		Shifted shifted = path.client(Shifted.class);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> shifted.pay("acme", "Ada", "Bob"))
+			.withMessageContaining("'from' has moved")
+			.returns(RpcStatus.INVALID_ARGUMENT, RpcException::status);
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> shifted.stream("Bob").blockLast(SOON))
+			.withMessageContaining("'to' has moved")
+			.returns(RpcStatus.INVALID_ARGUMENT, RpcException::status);
+		assertThat(executed).isEmpty();
+	}
+
 	@Test
 	void rejectedOneWayCallIsLogged(CapturedOutput output) {
 		Path.DIRECTOR.client(Swapped.class).oneWay("Bob", "Ada");
@@ -337,6 +350,15 @@ class CallerSignatureCallTests {
 		Flux<String> stream(String to, String from);
 
 		Flux<String> channel(String to, String from, Flux<Integer> amounts);
+
+	}
+
+	@RpcContract(name = "Payments")
+	interface Shifted {
+
+		String pay(String tenant, String from, String to);
+
+		Flux<String> stream(String to);
 
 	}
 

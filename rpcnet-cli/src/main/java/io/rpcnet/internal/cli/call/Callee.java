@@ -106,6 +106,11 @@ public record Callee(NodeClient node, Method method, CallOptions options) implem
 	 */
 	public byte[] metadata(@Nullable Duration timeout) {
 		return RequestMetadata.ofRequest(this.method.route(), this.method.version(), timeout, this.method.idempotent(),
+				this.method.parameters()
+					.stream()
+					.map(Method.Parameter::name)
+					.filter((name) -> !name.isEmpty())
+					.toList(),
 				this.options);
 	}
 

@@ -4,8 +4,11 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.zip.CRC32;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +26,9 @@ public final class RequestMetadata {
 	private static final int REQUEST_ID = 2;
 
 	private static final int NODE_TAGS = 4;
+
+	/** As many hashes of parameter names fit into a routing tag. */
+	private static final int MAX_NAMES = 63;
 
 	private static final String ROUTING = "message/x.rsocket.routing.v0";
 
@@ -60,7 +66,7 @@ public final class RequestMetadata {
 	 * @param idempotent whether a director may send the request to several nodes
 	 */
 	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean idempotent) {
-		return ofRequest(route, version, timeout, idempotent, CallOptions.NONE);
+		return ofRequest(route, version, timeout, idempotent, List.of(), CallOptions.NONE);
 	}
 
 	/**
@@ -68,9 +74,11 @@ public final class RequestMetadata {
 	 * @param version the version of the contract, or 0 for the newest
 	 * @param timeout how long the caller waits, or null for no limit
 	 * @param idempotent whether a director may send the request to several nodes
+	 * @param parameters the names of the parameters, which the called node compares with
+	 * its own
 	 */
 	public static byte[] ofRequest(String route, int version, @Nullable Duration timeout, boolean idempotent,
-			CallOptions options) {
+			List<String> parameters, CallOptions options) {
 		RequestMetadata metadata = new RequestMetadata();
 		ByteArrayOutputStream tags = new ByteArrayOutputStream();
 		write(tags, route, "method name");
@@ -82,6 +90,9 @@ public final class RequestMetadata {
 		}
 		// The arguments have the form that the catalog describes
 		write(tags, "a=d", "tag");
+		if (!parameters.isEmpty()) {
+			write(tags, "p=" + hashes(parameters), "tag");
+		}
 		metadata.add(ROUTING, tags.toByteArray());
 		byte[] header = callHeader(timeout, options);
 		if (header.length > 0) {
@@ -91,6 +102,16 @@ public final class RequestMetadata {
 			metadata.add(entry.getKey(), entry.getValue().getBytes(StandardCharsets.UTF_8));
 		}
 		return metadata.bytes.toByteArray();
+	}
+
+	private static String hashes(List<String> names) {
+		ByteArrayOutputStream hashes = new ByteArrayOutputStream();
+		names.stream().limit(MAX_NAMES).forEach((name) -> {
+			CRC32 checksum = new CRC32();
+			checksum.update(name.getBytes(StandardCharsets.UTF_8));
+			hashes.write(ByteBuffer.allocate(Integer.BYTES).putInt((int) checksum.getValue()).array(), 1, 3);
+		});
+		return Base64.getUrlEncoder().encodeToString(hashes.toByteArray());
 	}
 
 	private static byte[] callHeader(@Nullable Duration timeout, CallOptions options) {

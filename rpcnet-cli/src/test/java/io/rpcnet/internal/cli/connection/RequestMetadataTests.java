@@ -1,6 +1,7 @@
 package io.rpcnet.internal.cli.connection;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 
 import org.junit.jupiter.api.Test;
@@ -11,6 +12,12 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link RequestMetadata}.
  */
 class RequestMetadataTests {
+
+	@Test
+	void hashesOfParameterNamesAreThoseOfTheProtocolReference() {
+		assertThat(RequestMetadata.ofRequest("a.b", 0, null, false, List.of("to", "from"), CallOptions.NONE)).asString()
+			.contains("p=h9LEGqFw");
+	}
 
 	private static final String DRAINING = "message/x.rpcnet.draining.v0";
 
@@ -30,7 +37,7 @@ class RequestMetadataTests {
 	}
 
 	private static byte[] entries(Map<String, String> entries) {
-		return RequestMetadata.ofRequest("a.b", 0, null, false, new CallOptions(entries, null, null));
+		return RequestMetadata.ofRequest("a.b", 0, null, false, List.of(), new CallOptions(entries, null, null));
 	}
 
 }

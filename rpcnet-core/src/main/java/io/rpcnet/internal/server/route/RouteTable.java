@@ -3,6 +3,7 @@ package io.rpcnet.internal.server.route;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -103,7 +104,13 @@ public final class RouteTable {
 						() -> new ExportedContract(contract, service.type().get(), service.factory(), exported)));
 			}
 		}
-		this.names = new RouteNames(this.routes.keySet());
+		indexNames();
+	}
+
+	private void indexNames() {
+		Set<String> tags = new HashSet<>(this.routes.keySet());
+		methods().forEach((method) -> tags.add(method.signature().hashes()));
+		this.names = new RouteNames(tags);
 	}
 
 	private static void requireNotReserved(Contract contract) {
@@ -129,7 +136,7 @@ public final class RouteTable {
 						new Ruled(contract, () -> new ExportedContract(contract, service.getClass(), null, contracts)));
 			}
 		}
-		this.names = new RouteNames(this.routes.keySet());
+		indexNames();
 	}
 
 	/**
@@ -142,7 +149,7 @@ public final class RouteTable {
 			add(contract, service, Set.of());
 			protect(contract, (method) -> Objects.requireNonNull(rules.get(method.name()), method::route));
 		});
-		this.names = new RouteNames(this.routes.keySet());
+		indexNames();
 	}
 
 	private void add(Contract contract, Object service, Set<ContractMethod> nonBlocking) {

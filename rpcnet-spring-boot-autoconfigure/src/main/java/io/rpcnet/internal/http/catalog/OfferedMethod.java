@@ -17,6 +17,7 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.node.MissingNode;
 
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.contract.CallerSignature;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.export.Catalog;
 import io.rpcnet.internal.schema.Keywords;
@@ -57,10 +58,12 @@ public record OfferedMethod(Catalog.MethodEntry entry, Interaction interaction, 
 		String route = contract + "." + entry.name();
 		boolean idempotent = Boolean.TRUE.equals(entry.idempotent());
 		ArgumentForm form = ArgumentForm.of(names.size(), isRaw(entry.request()));
+		// The call may reach another node than the one that has described the method
+		String hashes = CallerSignature.ofParameters(names);
 		return new OfferedMethod(entry, Objects.requireNonNull(interaction(entry)), schemas,
 				new NamedArguments(parameters, json),
-				new RouteMetadata(route, version, PayloadCodecs.LENIENT_JSON, idempotent, form, 0),
-				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent, form, 0),
+				new RouteMetadata(route, version, PayloadCodecs.LENIENT_JSON, idempotent, form, 0, hashes),
+				new RouteMetadata(route, version, PayloadCodecs.STRICT_JSON, idempotent, form, 0, hashes),
 				isRaw(entry.response()));
 	}
 

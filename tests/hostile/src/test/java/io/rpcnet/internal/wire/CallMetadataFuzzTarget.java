@@ -47,7 +47,7 @@ public final class CallMetadataFuzzTarget {
 			if (metadata.trace() != null && (!metadata.trace().isValid() || metadata.trace().flags() > 0xFF)) {
 				throw new AssertionError("No trace: " + metadata);
 			}
-			checkSignature(metadata.signature());
+			checkSignature(metadata.signature(), metadata.parameters());
 			if (metadata.voucher() != null) {
 				check(Voucher.decode(metadata.voucher()));
 			}
@@ -59,10 +59,11 @@ public final class CallMetadataFuzzTarget {
 		}
 	}
 
-	private static void checkSignature(long signature) {
-		RouteMetadata forwarded = new RouteMetadata("a.B.c", 1, null, false, ArgumentForm.ARRAY, signature);
-		if (CallMetadata.decode(forwarded.encode("id", 1, Map.of())).signature() != signature) {
-			throw new AssertionError("A signature that changes when it is forwarded: " + signature);
+	private static void checkSignature(long signature, String parameters) {
+		RouteMetadata forwarded = new RouteMetadata("a.B.c", 1, null, false, ArgumentForm.ARRAY, signature, parameters);
+		CallMetadata read = CallMetadata.decode(forwarded.encode("id", 1, Map.of()));
+		if (read.signature() != signature || !read.parameters().equals(parameters)) {
+			throw new AssertionError("A signature that changes when it is forwarded: " + signature + parameters);
 		}
 	}
 
