@@ -19,7 +19,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * calls are logged, counted and, except for 'rpcnet.Node', executed.
  * @param identities Permissions of callers without a token, by certificate identity: a
  * DNS name such as '*.shop.example.com', a SPIFFE ID such as
- * 'spiffe://example.com/director/*', or '*' for any certificate.
+ * 'spiffe://example.com/director/*', or '*' for any certificate. With an issuer or an
+ * introspector, a certificate without a permission of the application is anonymous.
  * @param directors DNS names or SPIFFE IDs of the directors that are trusted to forward
  * the identity of a caller without a token. Development mode trusts all development
  * certificates. An attached worker also trusts a director whose host name it has

@@ -3,12 +3,15 @@
  * <h2>Callers and rules</h2>
  * <p>
  * A caller is identified by the token of its request, otherwise by the token in the
- * RSocket SETUP frame, and otherwise by its certificate. Each call has its own security
- * context, which is cleared when the call completes. An invalid token fails the call,
- * even if its method is open to any caller, but does not close the connection. Health
- * checks ignore tokens. A node without an issuer or introspector treats the caller of an
- * open method as anonymous, and can relay its token. In development mode, such a node
- * does so for each token that is not a valid development token.
+ * RSocket SETUP frame, and otherwise by its certificate. On a node with an issuer or
+ * introspector, a certificate identifies the caller of the application's methods only if
+ * it is a development certificate, or has a permission outside of {@code rpcnet:*}. Each
+ * call has its own security context, which is cleared when the call completes. An invalid
+ * token fails the call, even if its method is open to any caller, but does not close the
+ * connection. Health checks ignore tokens. A node without an issuer or introspector
+ * treats the caller of an open method as anonymous, and can relay its token. In
+ * development mode, such a node does so for each token that is not a valid development
+ * token.
  * <p>
  * Each key of {@code rpcnet.security.identities} is a DNS name or a SPIFFE ID, and is
  * written in brackets and quotes. An asterisk matches one whole label of a DNS name, or
@@ -47,12 +50,11 @@
  * <li>Tokens of type {@code at+jwt} or {@code application/at+jwt} are also accepted.</li>
  * <li>Without Spring Boot's decoder for HTTP, {@code jws-algorithms} defaults to all RSA
  * and ECDSA algorithms.</li>
- * <li>Permissions are read from the {@code permissions} claim, in addition to
- * {@code scope} and {@code scp}. In an application with a filter chain and a decoder,
- * only the claim that HTTP reads gives authorities with a prefix.</li>
- * <li>Each scope becomes two authorities, one with the {@code SCOPE_} prefix and one
- * without. A scope that begins with {@code ROLE_} or {@code FACTOR_} gets only the
- * prefixed form, so that a scope cannot grant a role.</li>
+ * <li>Access rules read permissions from the {@code permissions} claim, in addition to
+ * {@code scope} and {@code scp}, and can omit the {@code SCOPE_} prefix. In an
+ * application with a filter chain and a decoder, a rule with a prefix matches only the
+ * claim that HTTP reads. A scope that begins with {@code ROLE_} or {@code FACTOR_}
+ * matches only with the prefix, so that a scope cannot grant a role.</li>
  * <li>The issuer's keys are fetched when the first token arrives, and refreshed every
  * five minutes. If the issuer is unreachable, the cached keys are used for up to one
  * day.</li>

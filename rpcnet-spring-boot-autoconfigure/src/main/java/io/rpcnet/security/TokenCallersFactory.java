@@ -97,8 +97,7 @@ record TokenCallersFactory(SecurityProperties properties, ApplicationContext app
 		}
 		List<OAuth2TokenValidator<Jwt>> checks = validators.orderedStream().toList();
 		Function<Jwt, Mono<AbstractAuthenticationToken>> converter = TokenConverters.find(this.own, decoders.http());
-		return new JwtVerifier(accepted.decoder().apply(checks),
-				new TokenReader(settings, decoders.http(), this.own.rolePrefix(), converter),
+		return new JwtVerifier(accepted.decoder().apply(checks), new TokenReader(settings, decoders.http(), converter),
 				decoders.own() != null || !checks.isEmpty() || converter != null,
 				() -> threads().boundedElastic("rpcnet-tokens", THREADS, MAX_WAITING), EventLoops::wallTime);
 	}

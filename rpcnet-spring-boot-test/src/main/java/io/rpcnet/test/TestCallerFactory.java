@@ -5,28 +5,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Function;
 
 import org.springframework.boot.web.context.reactive.ReactiveWebApplicationContext;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtClaimNames;
 import org.springframework.security.oauth2.jwt.MappedJwtClaimSetConverter;
-import reactor.core.publisher.Mono;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.json.JsonReadFeature;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.internal.jwt.ApplicationBeans;
-import io.rpcnet.internal.security.Authentications;
+import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.security.TokenConverters;
+import io.rpcnet.internal.security.TokenReader;
+import io.rpcnet.internal.settings.JwtProperties;
 
 /**
  * Creates the caller that {@link WithRpcCaller} describes. With claims, it has the
@@ -44,32 +42,30 @@ final class TestCallerFactory {
 	}
 
 	static TestCaller create(WithRpcCaller caller, ApplicationContext application) {
-		List<GrantedAuthority> authorities = AuthorityUtils.createAuthorityList(caller.permissions());
-		Authentication user = caller.claims().isEmpty()
-				? UsernamePasswordAuthenticationToken.authenticated(caller.name(), null, authorities)
-				: ofToken(caller, authorities, application);
+		Authentication user = caller.claims().isEmpty() ? UsernamePasswordAuthenticationToken
+			.authenticated(caller.name(), null, AuthorityUtils.createAuthorityList(caller.permissions()))
+				: ofToken(caller, application);
 		return new TestCaller(user, Set.of(caller.permissions()));
 	}
 
-	private static Authentication ofToken(WithRpcCaller caller, List<GrantedAuthority> authorities,
-			ApplicationContext application) {
+	private static Authentication ofToken(WithRpcCaller caller, ApplicationContext application) {
+		JwtProperties properties = JwtProperties.of(application.getEnvironment());
 		Jwt token = Jwt.withTokenValue("test-token")
 			.header("alg", "none")
 			.claims((claims) -> claims
-				.putAll(MappedJwtClaimSetConverter.withDefaults(Map.of()).convert(claims(caller))))
+				.putAll(MappedJwtClaimSetConverter.withDefaults(Map.of()).convert(claims(caller, properties))))
 			.build();
 		ApplicationBeans beans = new ApplicationBeans(((ConfigurableApplicationContext) application).getBeanFactory());
-		Function<Jwt, Mono<AbstractAuthenticationToken>> converter = TokenConverters.find(beans,
-				beans.httpTokens(application instanceof ReactiveWebApplicationContext));
-		return (converter != null)
-				? Objects.requireNonNull(converter.apply(token).block(), "The JWT converter returned no authentication")
-				: Authentications.of(token, authorities);
+		HttpTokens http = beans.httpTokens(application instanceof ReactiveWebApplicationContext);
+		TokenReader reader = new TokenReader(properties, http, TokenConverters.find(beans, http));
+		return Objects.requireNonNull(reader.apply(token).block(), "The JWT converter returned no authentication")
+			.authentication();
 	}
 
-	private static Map<String, Object> claims(WithRpcCaller caller) {
+	private static Map<String, Object> claims(WithRpcCaller caller, JwtProperties properties) {
 		Map<String, Object> claims = new LinkedHashMap<>(Map.of(JwtClaimNames.SUB, caller.name()));
 		try {
-			return json.readerForUpdating(claims).readValue(caller.claims());
+			json.readerForUpdating(claims).readValue(caller.claims());
 		}
 		catch (JacksonException ex) {
 			throw new IllegalArgumentException(
@@ -77,6 +73,11 @@ final class TestCallerFactory {
 							+ caller.claims(),
 					ex);
 		}
+		if (caller.permissions().length > 0) {
+			claims.putIfAbsent(Objects.requireNonNullElse(properties.authoritiesClaimName(),
+					claims.containsKey("scp") ? "scp" : "scope"), List.of(caller.permissions()));
+		}
+		return claims;
 	}
 
 }

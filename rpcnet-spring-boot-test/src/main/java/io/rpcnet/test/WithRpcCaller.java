@@ -28,21 +28,27 @@ public @interface WithRpcCaller {
 	String name() default "test";
 
 	/**
-	 * Return the permissions of the caller.
-	 * @return the permissions, which are also the caller's Spring Security authorities;
-	 * none by default, so the caller can call only methods that require no permission
+	 * Return the permissions of the caller, which access rules check. Without
+	 * {@link #claims() claims}, they are also its Spring Security authorities, like those
+	 * of a certificate. With claims, they are the scopes of its token, so that
+	 * {@code read} gives the authority {@code SCOPE_read}.
+	 * @return the permissions; none by default, so the caller can call only methods that
+	 * require no permission
 	 */
 	String[] permissions() default {};
 
 	/**
 	 * Return the claims of the caller's token, as a JSON object that may use single
 	 * quotes, such as <code>{'tenant': 'acme', 'groups': ['sales']}</code>. The claim
-	 * {@code sub} defaults to the {@link #name() name}.
+	 * {@code sub} defaults to the {@link #name() name}, and the scopes to the
+	 * {@link #permissions() permissions}. For a token without further claims, write
+	 * <code>{}</code>.
 	 * <p>
 	 * The caller then has a {@code Jwt}, which is not decoded or validated, and the same
-	 * class of {@code Authentication} as in production. If the application has a JWT
-	 * converter bean, that bean creates the {@code Authentication} and chooses its name
-	 * and authorities. Access rules still check only {@link #permissions()}.
+	 * {@code Authentication} as in production: the application's JWT converter bean, or
+	 * else the properties under {@code spring.security.oauth2.resourceserver.jwt},
+	 * determine its name and authorities. Access rules still check only
+	 * {@link #permissions()}.
 	 * @return the claims; empty by default, for a caller without a token
 	 */
 	String claims() default "";

@@ -21,6 +21,7 @@ import org.springframework.security.authentication.UsernamePasswordAuthenticatio
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.oauth2.jwt.Jwt;
+import org.springframework.test.context.TestPropertySource;
 
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContract;
@@ -44,9 +45,18 @@ class CallerClaimsTests {
 	@WithRpcCaller(name = "ada", permissions = "invoices:read", claims = "{'tenant': 'acme'}")
 	void handlerReadsTheTenantFromTheToken(ApplicationContext shop) {
 		Authentication caller = callerSeenBy(shop);
-		assertThat(((Jwt) caller.getPrincipal()).getClaims()).isEqualTo(Map.of("sub", "ada", "tenant", "acme"));
+		assertThat(((Jwt) caller.getPrincipal()).getClaims())
+			.isEqualTo(Map.of("sub", "ada", "tenant", "acme", "scope", List.of("invoices:read")));
 		assertThat(caller.getName()).isEqualTo("ada");
-		assertThat(caller.getAuthorities()).extracting(GrantedAuthority::getAuthority).containsExactly("invoices:read");
+		assertThat(caller.getAuthorities()).extracting(GrantedAuthority::getAuthority)
+			.containsExactly("SCOPE_invoices:read");
+	}
+
+	@Test
+	@WithRpcCaller(permissions = "invoices:read", claims = "{'scope': 'admin', 'permissions': ['audit']}")
+	void authoritiesComeFromTheClaimThatHttpReads(ApplicationContext shop) {
+		assertThat(callerSeenBy(shop).getAuthorities()).extracting(GrantedAuthority::getAuthority)
+			.containsExactly("SCOPE_admin");
 	}
 
 	@Test
@@ -83,6 +93,20 @@ class CallerClaimsTests {
 	private static Authentication callerSeenBy(ApplicationContext shop) {
 		shop.getBean(RpcClientFactory.class).create(Invoices.class).list(null);
 		return shop.getBean(InvoiceService.class).caller.get();
+	}
+
+	@Nested
+	@TestPropertySource(properties = { "spring.security.oauth2.resourceserver.jwt.authorities-claim-name=roles",
+			"spring.security.oauth2.resourceserver.jwt.authority-prefix=ROLE_" })
+	class WithRoles {
+
+		@Test
+		@WithRpcCaller(permissions = "invoices:read", claims = "{'roles': ['ADMIN']}")
+		void propertiesChooseTheClaimAndThePrefix(ApplicationContext shop) {
+			assertThat(callerSeenBy(shop).getAuthorities()).extracting(GrantedAuthority::getAuthority)
+				.containsExactly("ROLE_ADMIN");
+		}
+
 	}
 
 	@Nested

@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Date;
-import java.util.List;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -62,7 +61,7 @@ public final class GuideTokens {
 		JWTClaimsSet claims = new JWTClaimsSet.Builder().issuer("https://id.example.com/shop")
 			.audience("shop")
 			.subject(subject)
-			.claim("permissions", List.of(permissions))
+			.claim("scope", String.join(" ", permissions))
 			.expirationTime(Date.from(Instant.now().plus(life)))
 			.build();
 		try {

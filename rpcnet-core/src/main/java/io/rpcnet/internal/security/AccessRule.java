@@ -120,9 +120,10 @@ public record AccessRule(DefaultRule kind, List<String> all, List<String> any, b
 			return new RpcException(RpcStatus.PERMISSION_DENIED, "No caller is allowed to call '%s'.".formatted(route));
 		}
 		if (caller.principal() == null) {
+			String why = caller.whyAnonymous();
 			return new RpcException(RpcStatus.UNAUTHENTICATED,
 					"'%s' requires authentication: send a bearer token with the request or, over RSocket, in SETUP.%s"
-						.formatted(route, this.implied ? OPENING : ""));
+						.formatted(route, (why.isEmpty() && this.implied) ? OPENING : why));
 		}
 		return isMetBy(caller) ? null : new RpcException(RpcStatus.PERMISSION_DENIED,
 				"'%s' requires %s, which %s does not have.".formatted(route, missing(caller), nameOf(caller)));

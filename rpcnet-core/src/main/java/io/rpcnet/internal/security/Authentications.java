@@ -1,20 +1,15 @@
 package io.rpcnet.internal.security;
 
 import java.security.Principal;
-import java.util.Collection;
 import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AuthenticationTrustResolver;
 import org.springframework.security.authentication.AuthenticationTrustResolverImpl;
 import org.springframework.security.core.Authentication;
-import org.springframework.security.core.GrantedAuthority;
 import org.springframework.security.oauth2.core.OAuth2AuthenticatedPrincipal;
-import org.springframework.security.oauth2.jwt.Jwt;
-import org.springframework.security.oauth2.jwt.JwtClaimNames;
 
 import io.rpcnet.internal.context.SecurityUser;
-import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
@@ -26,14 +21,6 @@ public final class Authentications {
 	private static final AuthenticationTrustResolver trust = new AuthenticationTrustResolverImpl();
 
 	private Authentications() {
-	}
-
-	/**
-	 * Create the authentication that a token's subject has if no converter is declared.
-	 */
-	public static Authentication of(Jwt token, Collection<GrantedAuthority> authorities) {
-		return ResourceServerLibrary.authentication(JwtClaimNames.SUB, (same) -> authorities, HttpTokens.NONE)
-			.apply(token);
 	}
 
 	/**

@@ -51,6 +51,14 @@ public interface Caller extends CallIdentity {
 	}
 
 	/**
+	 * Explain why a caller that has presented an identity is anonymous.
+	 * @return sentences to append to a rejection, each after a space; empty by default
+	 */
+	default String whyAnonymous() {
+		return "";
+	}
+
+	/**
 	 * Return whether a filter chain has authenticated the caller, but has not kept a
 	 * token.
 	 * @return false by default

@@ -14,6 +14,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
 
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.jwt.LocalIssuer;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.tls.ChainCertificate;
@@ -24,12 +25,16 @@ import io.rpcnet.security.SecurityProperties;
  * Identifies callers by the certificate of their connection, and grants the permissions
  * that {@code rpcnet.security.identities} lists for it.
  *
- * @param directors the names of trusted directors, or null if every certificate is one
+ * @param directors the names of trusted directors
+ * @param development whether the certificates are development certificates, each of which
+ * is a trusted director
  */
 public record CertificateCallers(Map<CertificateNames, List<String>> permissions, List<String> everybody,
-		@Nullable List<CertificateNames> directors) {
+		List<CertificateNames> directors, boolean development) {
 
 	private static final String EVERY_CERTIFICATE = "*";
+
+	private static final String OF_OPERATORS = "rpcnet:";
 
 	/**
 	 * Read the permissions of certificates.
@@ -48,11 +53,12 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 			}
 		});
 		return new CertificateCallers(permissions, everybody,
-				(local != null) ? null
+				(local != null) ? List.of()
 						: settings.directors()
 							.stream()
 							.map((name) -> new CertificateNames(SecurityKeys.DIRECTORS, name))
-							.toList());
+							.toList(),
+				local != null);
 	}
 
 	/**
@@ -91,6 +97,25 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	}
 
 	/**
+	 * Return the caller of the application's methods on a node whose users have tokens.
+	 * There, a certificate counts only if it is a development certificate or has a
+	 * permission of the application. Otherwise, all users of a caller that does not relay
+	 * tokens would share its identity.
+	 * @param certified the caller that the certificate identifies
+	 */
+	Caller besideTokens(Caller certified) {
+		if (this.development || !(certified instanceof VerifiedCaller verified)
+				|| verified.permissions().stream().anyMatch((permission) -> !permission.startsWith(OF_OPERATORS))) {
+			return certified;
+		}
+		return UnverifiedCaller
+			.because(("The call has no token, and on a node with a token issuer, the certificate '%s' is not a user. "
+					+ "To call as the current user, turn on token relay with 'rpcnet.client.token.relay' on the caller. "
+					+ "To call as the application, grant the certificate a permission outside of 'rpcnet:*' in '%s' on the called node.")
+				.formatted(Printable.text(certified.name()), SecurityKeys.IDENTITIES));
+	}
+
+	/**
 	 * Return whether a node is trusted to report the names of callers.
 	 * @param certificate its certificate, or null without one
 	 */
@@ -99,8 +124,7 @@ public record CertificateCallers(Map<CertificateNames, List<String>> permissions
 	}
 
 	private boolean isDirector(List<String> alternativeNames) {
-		return this.directors == null
-				|| this.directors.stream().anyMatch((director) -> director.isOneOf(alternativeNames));
+		return this.development || this.directors.stream().anyMatch((director) -> director.isOneOf(alternativeNames));
 	}
 
 	/**

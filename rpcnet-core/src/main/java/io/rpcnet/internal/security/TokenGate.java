@@ -29,16 +29,19 @@ import io.rpcnet.transport.ServerProperties;
 
 /**
  * Identifies callers by the token of the request, else by the token of the connection,
- * else by the certificate of the connection. A trusted director may identify the caller
- * of a request that is otherwise anonymous.
+ * else by the certificate of the connection, if that
+ * {@link CertificateCallers#besideTokens counts}. A trusted director may identify the
+ * caller of a request that is otherwise anonymous.
  */
 public final class TokenGate implements CallGate {
 
 	/** Callers whose names come from a node that is not trusted to report them. */
-	private static final Caller OF_UNKNOWN_DIRECTOR = new UnverifiedCaller(BearerToken.NOBODY);
+	private static final Caller OF_UNKNOWN_DIRECTOR = UnverifiedCaller
+		.because("The caller is treated as anonymous, because '%s' does not list the director that forwarded the call."
+			.formatted(SecurityKeys.DIRECTORS));
 
 	/** Callers whose voucher is a rejection, or comes from such a node. */
-	private static final Caller OF_UNUSABLE_VOUCHER = new UnverifiedCaller(BearerToken.NOBODY, true);
+	private static final Caller OF_UNUSABLE_VOUCHER = new UnverifiedCaller(BearerToken.NOBODY, true, "");
 
 	private static final String HEALTH_CHECKS = "rpcnet.Health.";
 
@@ -189,13 +192,13 @@ public final class TokenGate implements CallGate {
 
 		private @Nullable Settings appliedSettings;
 
-		private Caller certificateCaller = Caller.NOBODY;
+		private Certified certificate = Certified.NOBODY;
 
 		private @Nullable Settings forwardedSettings;
 
 		private @Nullable String forwardedNames;
 
-		private Caller forwardedCaller = Caller.NOBODY;
+		private Certified forwarded = Certified.NOBODY;
 
 		private @Nullable Vouched lastVouched;
 
@@ -209,21 +212,22 @@ public final class TokenGate implements CallGate {
 
 		/** Return the caller whose certificate a director has verified. */
 		private Caller forwarded(String route, String names) {
-			// Any node may ask for a caller with its own names:
-			// the connection proves them
-			if (Contract.isBuiltIn(route) && names.equals(certificateCaller().certificateNames())) {
-				return certificateCaller();
+			Caller own = certificate().ofBuiltIns();
+			// Any node may ask for a caller with its own names: the connection proves
+			// them
+			if (Contract.isBuiltIn(route) && names.equals(own.certificateNames())) {
+				return own;
 			}
 			Settings now = TokenGate.this.settings;
-			if (ForwardedOperator.ROUTES.contains(route) && !isOfDirector() && certificateCaller().has("rpcnet:read")) {
-				return new ForwardedOperator(now.certificates().of(names), certificateCaller());
+			if (ForwardedOperator.ROUTES.contains(route) && !isOfDirector() && own.has("rpcnet:read")) {
+				return new ForwardedOperator(now.certificates().of(names), own);
 			}
 			if (now != this.forwardedSettings || !names.equals(this.forwardedNames)) {
 				this.forwardedSettings = now;
 				this.forwardedNames = names;
-				this.forwardedCaller = isOfDirector() ? now.certificates().of(names) : OF_UNKNOWN_DIRECTOR;
+				this.forwarded = certified(now, isOfDirector() ? now.certificates().of(names) : OF_UNKNOWN_DIRECTOR);
 			}
-			return this.forwardedCaller;
+			return this.forwarded.of(route);
 		}
 
 		/** Check a call whose token a director has verified. */
@@ -266,14 +270,18 @@ public final class TokenGate implements CallGate {
 					|| TokenGate.this.settings.certificates().isDirector(this.peer.certificate());
 		}
 
-		private Caller certificateCaller() {
+		private Certified certificate() {
 			Settings now = TokenGate.this.settings;
 			if (now != this.appliedSettings) {
 				this.appliedSettings = now;
-				this.certificateCaller = (this.peer.certificate() != null)
-						? now.certificates().of(this.peer.certificate()) : Caller.NOBODY;
+				this.certificate = (this.peer.certificate() != null)
+						? certified(now, now.certificates().of(this.peer.certificate())) : Certified.NOBODY;
 			}
-			return this.certificateCaller;
+			return this.certificate;
+		}
+
+		private Certified certified(Settings now, Caller caller) {
+			return new Certified(caller, TokenGate.this.hasIssuer ? now.certificates().besideTokens(caller) : caller);
 		}
 
 		@Override
@@ -285,7 +293,7 @@ public final class TokenGate implements CallGate {
 			BearerToken token = request.token();
 			BearerToken sent = (token != null) ? token : this.connectionToken;
 			if (sent == null) {
-				return decide(route, rule, certificateCaller());
+				return decide(route, rule, certificate().of(route));
 			}
 			if (sent == BearerToken.NOBODY) {
 				if (request.voucher() != null && TokenGate.this.attached) {
@@ -339,10 +347,6 @@ public final class TokenGate implements CallGate {
 		private Caller authorize(String route, AccessRule rule, Caller caller) {
 			RpcException rejection = rule.rejection(caller, route);
 			if (rejection != null && caller == OF_UNKNOWN_DIRECTOR) {
-				rejection = new RpcException(rejection.status(),
-						rejection.getMessage() + (" The caller is treated as anonymous, because '%s' does not "
-								+ "list the director that forwarded the call.")
-							.formatted(SecurityKeys.DIRECTORS));
 				if (ForwardedOperator.ROUTES.contains(route)) {
 					CertificateCallers.warnOfDeniedQuery(this.peer, TokenGate.this.warnings);
 				}
@@ -386,6 +390,23 @@ public final class TokenGate implements CallGate {
 			if (enforced) {
 				throw rejection;
 			}
+		}
+
+	}
+
+	/**
+	 * The caller of requests with a certificate and no token.
+	 *
+	 * @param ofBuiltIns the caller of RpcNet's own methods
+	 * @param ofApplication the caller of the application's methods, which may be
+	 * anonymous
+	 */
+	private record Certified(Caller ofBuiltIns, Caller ofApplication) {
+
+		static final Certified NOBODY = new Certified(Caller.NOBODY, Caller.NOBODY);
+
+		Caller of(String route) {
+			return Contract.isBuiltIn(route) ? this.ofBuiltIns : this.ofApplication;
 		}
 
 	}

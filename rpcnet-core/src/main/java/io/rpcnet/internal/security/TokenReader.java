@@ -1,26 +1,30 @@
 package io.rpcnet.internal.security;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.AbstractAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
-import org.springframework.security.core.authority.SimpleGrantedAuthority;
+import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtClaimNames;
+import org.springframework.util.StringUtils;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.jwt.HttpTokens;
 import io.rpcnet.internal.settings.JwtProperties;
 
 /**
- * Reads the caller and its permissions from a verified token.
+ * Reads the caller and its permissions from a verified token. The authorities are those
+ * that Spring Security gives the token over HTTP. The permissions, which only access
+ * rules check, also come from other claims, and need no prefix.
  */
 public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 
@@ -30,34 +34,39 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 
 	private final JwtProperties properties;
 
-	private final String rolePrefix;
+	private final String prefix;
 
-	private final boolean defaultClaims;
+	private final Pattern authorityDelimiter;
 
-	private final Pattern delimiter;
+	private final Pattern permissionDelimiter;
+
+	/** The claims with permissions, unless a converter or an expression reads them. */
+	private final List<String> claims;
 
 	private final Function<Jwt, ? extends Mono<? extends Authentication>> converter;
 
 	/**
 	 * Create a reader.
 	 * @param properties names the claims
-	 * @param rolePrefix the prefix of the names of roles, or null for the default one
 	 * @param converter the converter of the application, or null to use the properties
 	 */
-	public TokenReader(JwtProperties properties, HttpTokens http, @Nullable String rolePrefix,
+	public TokenReader(JwtProperties properties, HttpTokens http,
 			@Nullable Function<Jwt, Mono<AbstractAuthenticationToken>> converter) {
 		this.properties = properties;
 		this.besideHttp = http.decodesJwts();
-		this.rolePrefix = (rolePrefix != null) ? rolePrefix : Permissions.ROLE;
-		this.delimiter = Pattern.compile(
-				(properties.authoritiesClaimDelimiter() != null) ? properties.authoritiesClaimDelimiter() : "\\s+");
+		this.prefix = Permissions.prefix(properties.authorityPrefix());
+		this.authorityDelimiter = Pattern
+			.compile(Objects.requireNonNullElse(properties.authoritiesClaimDelimiter(), " "));
+		this.permissionDelimiter = Pattern
+			.compile(Objects.requireNonNullElse(properties.authoritiesClaimDelimiter(), "\\s+"));
 		this.converter = (converter != null) ? converter : ofSettings(properties, http);
-		this.defaultClaims = converter == null && properties.authoritiesClaimName() == null
-				&& properties.authoritiesClaimExpressions().isEmpty();
+		String chosen = properties.authoritiesClaimName();
+		this.claims = (converter != null || !properties.authoritiesClaimExpressions().isEmpty()) ? List.of()
+				: (chosen != null) ? List.of(chosen) : CLAIMS;
 	}
 
 	boolean readsDefaultClaims() {
-		return this.defaultClaims;
+		return this.claims.equals(CLAIMS);
 	}
 
 	private Function<Jwt, Mono<Authentication>> ofSettings(JwtProperties properties, HttpTokens http) {
@@ -70,31 +79,34 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 
 	@Override
 	public Mono<VerifiedToken> apply(Jwt token) {
-		return this.converter.apply(token).map((caller) -> VerifiedToken.of(caller, prefix()));
+		return this.converter.apply(token).map((caller) -> {
+			List<GrantedAuthority> granted = new ArrayList<>(caller.getAuthorities());
+			this.claims.forEach((claim) -> granted.addAll(permissions(token, claim)));
+			return new VerifiedToken(caller, Permissions.of(granted, this.prefix));
+		});
 	}
 
-	private String prefix() {
-		return Permissions.prefix(this.properties.authorityPrefix());
-	}
-
-	// Adds each permission with and without the prefix of scopes, as expressions and
-	// rules may use either name
+	// As JwtGrantedAuthoritiesConverter, whose library is optional
 	private Collection<GrantedAuthority> authorities(Jwt token) {
-		String chosen = this.properties.authoritiesClaimName();
-		Set<String> names = new LinkedHashSet<>();
-		for (String claim : (chosen != null) ? List.of(chosen) : CLAIMS) {
-			// A check for a scope must not pass over RPC if it fails over HTTP
-			boolean prefixed = !this.besideHttp || claim.equals(claimOfHttp(token));
-			for (String permission : permissions(token.getClaim(claim))) {
-				if (prefixed) {
-					names.add(prefix() + permission);
-				}
-				if ((this.properties.authorityPrefix() == null || !prefixed) && isPlain(permission)) {
-					names.add(permission);
-				}
+		return AuthorityUtils.createAuthorityList(
+				values(token.getClaim(claimOfHttp(token)), this.authorityDelimiter).map(this.prefix::concat)
+					.filter(StringUtils::hasText)
+					.toList());
+	}
+
+	private List<GrantedAuthority> permissions(Jwt token, String claim) {
+		// A rule with a prefix must not pass over RPC if it fails over HTTP
+		boolean prefixed = !this.besideHttp || claim.equals(claimOfHttp(token));
+		List<String> names = new ArrayList<>();
+		values(token.getClaim(claim), this.permissionDelimiter).filter(StringUtils::hasText).forEach((name) -> {
+			if (prefixed) {
+				names.add(this.prefix + name);
 			}
-		}
-		return names.stream().<GrantedAuthority>map(SimpleGrantedAuthority::new).toList();
+			if (Permissions.isPlain(name)) {
+				names.add(name);
+			}
+		});
+		return AuthorityUtils.createAuthorityList(names);
 	}
 
 	private String claimOfHttp(Jwt token) {
@@ -102,15 +114,11 @@ public final class TokenReader implements Function<Jwt, Mono<VerifiedToken>> {
 		return (chosen != null) ? chosen : token.hasClaim("scope") ? "scope" : "scp";
 	}
 
-	private boolean isPlain(String permission) {
-		return Permissions.isPlain(permission) && !permission.startsWith(this.rolePrefix);
-	}
-
-	private List<String> permissions(@Nullable Object claim) {
-		if (claim instanceof String text) {
-			return this.delimiter.splitAsStream(text).filter((part) -> !part.isBlank()).toList();
+	private static Stream<String> values(@Nullable Object claim, Pattern delimiter) {
+		if (claim instanceof String text && !text.isBlank()) {
+			return delimiter.splitAsStream(text);
 		}
-		return (claim instanceof Collection<?> several) ? several.stream().map(String::valueOf).toList() : List.of();
+		return (claim instanceof Collection<?> several) ? several.stream().map(String::valueOf) : Stream.empty();
 	}
 
 }

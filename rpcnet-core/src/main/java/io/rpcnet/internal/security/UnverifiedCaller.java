@@ -14,11 +14,17 @@ import io.rpcnet.internal.wire.BearerToken;
  * @param token the token
  * @param isTokenWithheld whether a director has replaced the token by a voucher that
  * identifies no caller
+ * @param whyAnonymous the explanation for a rejection, or an empty string
  */
-public record UnverifiedCaller(BearerToken token, boolean isTokenWithheld) implements Caller {
+public record UnverifiedCaller(BearerToken token, boolean isTokenWithheld, String whyAnonymous) implements Caller {
 
 	public UnverifiedCaller(BearerToken token) {
-		this(token, false);
+		this(token, false, "");
+	}
+
+	/** Return a caller without a token whose identity does not count. */
+	static Caller because(String explanation) {
+		return new UnverifiedCaller(BearerToken.NOBODY, false, " " + explanation);
 	}
 
 	@Override

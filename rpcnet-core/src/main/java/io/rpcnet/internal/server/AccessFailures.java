@@ -28,7 +28,7 @@ final class AccessFailures {
 	 */
 	static @Nullable RpcException map(Throwable failure, ServerCall call) {
 		RpcStatus status = securityPresent ? Security.status(failure, call) : null;
-		return (status != null) ? new RpcException(status, reason(status, call.route()), failure) : null;
+		return (status != null) ? new RpcException(status, reason(status, call), failure) : null;
 	}
 
 	/**
@@ -41,13 +41,12 @@ final class AccessFailures {
 	}
 
 	/**
-	 * Return a sentence that states that a handler rejected its caller. It leaves out the
-	 * handler's own message.
+	 * State that a handler rejected its caller. It leaves out the handler's own message.
 	 */
-	static String reason(RpcStatus status, String route) {
+	static String reason(RpcStatus status, ServerCall call) {
 		return ((status == RpcStatus.PERMISSION_DENIED) ? "'%s' denied access to the caller."
 				: "'%s' requires authentication.")
-			.formatted(route);
+			.formatted(call.route()) + call.caller().whyAnonymous();
 	}
 
 	private static final class Security {

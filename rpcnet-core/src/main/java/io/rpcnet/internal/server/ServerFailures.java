@@ -162,7 +162,7 @@ final class ServerFailures {
 
 	private static void reportAccessDenied(ServerCall call, RpcStatus status) {
 		RejectedCall rejected = new RejectedCall(call.route(), call.context().principal(), call.peer().certificate(),
-				call.peer().address(), status, AccessFailures.reason(status, call.route()), true);
+				call.peer().address(), status, AccessFailures.reason(status, call), true);
 		for (RejectedCallListener listener : call.runtime().rejections()) {
 			try {
 				listener.rejected(rejected);

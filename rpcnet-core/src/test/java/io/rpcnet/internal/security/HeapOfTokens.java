@@ -50,7 +50,7 @@ public final class HeapOfTokens {
 		NimbusJwtDecoder decoder = NimbusJwtDecoder.withSecretKey(new SecretKeySpec(secret, "HmacSHA256")).build();
 		TokenCallers verifier = new TokenCallers(
 				new JwtVerifier((token, certificate) -> Mono.fromCallable(() -> decoder.decode(token)),
-						new TokenReader(properties, HttpTokens.NONE, "ROLE_", null), false, Schedulers::immediate,
+						new TokenReader(properties, HttpTokens.NONE, null), false, Schedulers::immediate,
 						System::currentTimeMillis),
 				RpcThreads.SHARED, Schedulers::immediate, System::currentTimeMillis, Long.MAX_VALUE);
 		List<KnownCaller> known = new ArrayList<>();

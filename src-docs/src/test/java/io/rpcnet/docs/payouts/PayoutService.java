@@ -41,7 +41,7 @@ class PayoutService implements Payouts {
 
 	// tag::expression[]
 	@Override
-	@PreAuthorize("hasAuthority('payouts:write') and #cents <= 500")
+	@PreAuthorize("hasAuthority('SCOPE_payouts:write') and #cents <= 500")
 	public Mono<String> refund(String customer, int cents) {
 		return Mono.just("%s gets back %d".formatted(customer, cents));
 	}

@@ -31,6 +31,10 @@ import com.sun.net.httpserver.HttpServer;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.CompositeByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.handler.ssl.ClientAuth;
+import io.netty.handler.ssl.IdentityCipherSuiteFilter;
+import io.netty.handler.ssl.JdkSslContext;
+import io.netty.handler.ssl.SslContext;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
@@ -41,22 +45,26 @@ import io.rsocket.metadata.WellKnownMimeType;
 import io.rsocket.transport.netty.client.TcpClientTransport;
 import io.rsocket.util.DefaultPayload;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ssl.SslBundleRegistrar;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import reactor.core.publisher.Mono;
+import reactor.netty.tcp.TcpClient;
 
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
+import io.rpcnet.TestCertificates;
 import io.rpcnet.transport.RpcServer;
 
 /**
  * An application with a token issuer that returns the caller of a token over HTTP and
- * over RPC.
+ * over RPC. The RPC connection also has a trusted client certificate.
  */
 final class BothWays implements AutoCloseable {
 
@@ -67,6 +75,8 @@ final class BothWays implements AutoCloseable {
 
 	/** The key of the issuer. Shared, because it takes a while to create. */
 	static final RSAKey key = rsa("first");
+
+	private static final TestCertificates certificates = new TestCertificates();
 
 	private static final HttpClient client = HttpClient.newHttpClient();
 
@@ -80,16 +90,25 @@ final class BothWays implements AutoCloseable {
 		this.issuer = issuer();
 		String[] resolved = Stream.of(settings).map((one) -> one.replace(ISSUER, address())).toArray(String[]::new);
 		this.application = new SpringApplicationBuilder(application, Desk.class, DeskService.class).web(type)
+			.initializers((GenericApplicationContext context) -> context.registerBean(SslBundleRegistrar.class,
+					() -> (bundles) -> bundles.registerBundle("node", certificates.bundle("desk"))))
 			.properties("server.port=0", "server.address=127.0.0.1", "rpcnet.server.port=0",
-					"rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.enabled=false",
-					"rpcnet.cluster.enabled=false", "spring.security.oauth2.resourceserver.jwt.issuer-uri=" + address())
+					"rpcnet.server.address=127.0.0.1", "rpcnet.server.ssl.bundle=node", "rpcnet.cluster.enabled=false",
+					"spring.security.oauth2.resourceserver.jwt.issuer-uri=" + address())
 			.properties(resolved)
 			.run();
 		this.caller = RSocketConnector.create()
 			.metadataMimeType(WellKnownMimeType.MESSAGE_RSOCKET_COMPOSITE_METADATA.getString())
 			.dataMimeType("application/json")
-			.connect(TcpClientTransport.create(this.application.getBean(RpcServer.class).address()))
+			.connect(TcpClientTransport.create(TcpClient.create()
+				.remoteAddress(this.application.getBean(RpcServer.class)::address)
+				.secure((tls) -> tls.sslContext(withCertificate()))))
 			.block(Duration.ofMinutes(1));
+	}
+
+	private static SslContext withCertificate() {
+		return new JdkSslContext(certificates.bundle("storefront").createSslContext(), true, null,
+				IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.NONE, null, false);
 	}
 
 	private HttpServer issuer() {
@@ -196,7 +215,7 @@ final class BothWays implements AutoCloseable {
 			.map(Payload::getDataUtf8)
 			.onErrorResume((ex) -> String.valueOf(ex.getMessage()).contains("UNAUTHENTICATED"),
 					(ex) -> Mono.just(REFUSED))
-			.map((answer) -> words(answer.replace("\"", "")))
+			.map((answer) -> words(answer.replace("\"", "").translateEscapes()))
 			.block(Duration.ofMinutes(1));
 	}
 
@@ -222,6 +241,8 @@ final class BothWays implements AutoCloseable {
 
 		String who();
 
+		String permitted();
+
 	}
 
 	@RpcService
@@ -231,6 +252,12 @@ final class BothWays implements AutoCloseable {
 		@RequiresPermission
 		public String who() {
 			return describe((Authentication) RpcContext.current().principal());
+		}
+
+		@Override
+		@RequiresPermission({ "read", "pay", "write" })
+		public String permitted() {
+			return who();
 		}
 
 	}

@@ -1,7 +1,6 @@
 package io.rpcnet.security;
 
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.nimbusds.jose.jwk.RSAKey;
@@ -60,12 +59,11 @@ class HttpTokensTests {
 			String good = shop.token((claims) -> claims.claim("scope", "read ROLE_ADMIN FACTOR_PASSWORD"));
 			assertThat(shop.http(good)).contains("ada", "SCOPE_read", "SCOPE_ROLE_ADMIN")
 				.doesNotContain("CONVERTED", "ROLE_ADMIN");
-			assertThat(shop.rpc(good)).isEqualTo(with(shop.http(good), "read"));
+			assertThat(shop.rpc(good)).isEqualTo(shop.http(good));
 			String wider = shop
 				.token((claims) -> claims.claim("scope", "read").claim("scp", "pay").claim("permissions", "write"));
-			assertThat(shop.rpc(wider)).containsAll(shop.http(wider))
-				.contains("pay", "write")
-				.doesNotContain("SCOPE_pay", "SCOPE_write");
+			// Access rules read all three claims
+			assertThat(shop.rpc("both.Desk.permitted", wider)).isEqualTo(shop.http(wider));
 			for (String bad : List.of(shop.token((claims) -> claims.subject("mallory")),
 					shop.token(hooks, (claims) -> claims.claim("scope", "read")))) {
 				assertThat(shop.http(bad)).containsOnly("refused");
@@ -119,11 +117,6 @@ class HttpTokensTests {
 
 	private static JwtAuthenticationToken convert(Jwt token) {
 		return new JwtAuthenticationToken(token, AuthorityUtils.createAuthorityList("CONVERTED"));
-	}
-
-	private static Set<String> with(Set<String> words, String more) {
-		words.add(more);
-		return words;
 	}
 
 	@EnableAutoConfiguration

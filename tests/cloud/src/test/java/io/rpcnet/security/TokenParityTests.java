@@ -37,7 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Sends each kind of token to a controller and over RPC, with default settings. RPC never
- * accepts what HTTP rejects, except for the type {@code at+jwt}.
+ * accepts what HTTP rejects, except for the type {@code at+jwt}, and gives the same
+ * authorities. Without a token, the certificate of the connection is no user.
  */
 class TokenParityTests {
 
@@ -79,6 +80,13 @@ class TokenParityTests {
 
 	@TestFactory
 	@Tag("slow")
+	Stream<DynamicTest> servletWithRoles() {
+		return compare(WebApplicationType.SERVLET, Plain.class, AUDIENCE, JWT + "authorities-claim-name=roles",
+				JWT + "authority-prefix=ROLE_");
+	}
+
+	@TestFactory
+	@Tag("slow")
 	Stream<DynamicTest> servletWithIntrospector() {
 		return compare(WebApplicationType.SERVLET, Introspecting.class, JWT + "issuer-uri=");
 	}
@@ -100,13 +108,17 @@ class TokenParityTests {
 
 	private static void assertSameVerdict(BothWays shop, String kind, String token) throws Exception {
 		boolean overHttp = shop.get("/who", token).statusCode() == 200;
-		boolean overRpc = !shop.rpc(token).contains(BothWays.REFUSED);
+		Set<String> caller = shop.rpc(token);
+		boolean overRpc = !caller.contains(BothWays.REFUSED);
 		// Not every filter chain checks what a token is bound to
 		if (kind.contains("bound")) {
 			assertThat(overRpc).isFalse();
 		}
 		else if (!kind.endsWith("at+jwt")) {
 			assertThat(overRpc).as("accepted over RPC").isEqualTo(overHttp);
+		}
+		if (overHttp && overRpc) {
+			assertThat(caller).as("name and authorities").isEqualTo(shop.http(token));
 		}
 		assertThat(shop.rpc("rpcnet.Health.health", token)).doesNotContain(BothWays.REFUSED);
 	}
@@ -153,6 +165,16 @@ class TokenParityTests {
 		kinds.put("key-bound", (token) -> token.claim("cnf", Map.of("jkt", "thumbprint")));
 		kinds.put("certificate-bound", (token) -> token.claim("cnf", Map.of("x5t#S256", "thumbprint")));
 		kinds.put(LOCKED, (token) -> token.subject(LOCKED));
+		for (Object value : List.of("admin", "read  ROLE_ADMIN FACTOR_OTT", "read\tadmin", " ", "*", List.of(),
+				List.of("read", "SCOPE_admin"), 7)) {
+			for (String claim : List.of("scope", "scp", "permissions", "roles")) {
+				kinds.put("%s: '%s'".formatted(claim, value), (token) -> token.claim(claim, value));
+				kinds.put("%s: '%s', beside other claims".formatted(claim, value),
+						(token) -> token.claim("scp", "pay")
+							.claim("permissions", List.of("write"))
+							.claim(claim, value));
+			}
+		}
 		return kinds;
 	}
 

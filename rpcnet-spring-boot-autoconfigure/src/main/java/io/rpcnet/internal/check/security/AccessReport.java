@@ -89,8 +89,8 @@ public record AccessReport(SecurityProperties settings, AccessRules rules, Suppl
 
 	private String identification(@Nullable String tokens) {
 		int names = this.settings.identities().size();
-		return ((tokens != null) ? "tokens from %s and certificates".formatted(tokens) : "certificates")
-				+ ((names > 0) ? " (%d in '%s')".formatted(names, SecurityKeys.IDENTITIES) : "");
+		return ((tokens != null) ? "tokens from %s and certificates with permissions".formatted(tokens)
+				: "certificates") + ((names > 0) ? " (%d in '%s')".formatted(names, SecurityKeys.IDENTITIES) : "");
 	}
 
 	// Wildcards are left out: they are meant for several certificates

@@ -31,6 +31,9 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.TestCertificates;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClientFactory;
+import io.rpcnet.internal.export.Catalog;
+import io.rpcnet.transport.RpcServer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -40,6 +43,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @ExtendWith(OutputCaptureExtension.class)
 class CertificateCallersTests {
+
+	// No test sends a token, so the keys are never fetched
+	private static final String ISSUER = "--spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://127.0.0.1:1/keys";
 
 	@RegisterExtension
 	private final NodesExtension nodes = NodesExtension.withFixedMembership();
@@ -68,6 +74,74 @@ class CertificateCallersTests {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> execute(worker))
 			.withMessageContaining("'compute:execute', which 'one.worker.example.com' does not have")
 			.satisfies((ex) -> assertThat(ex.status()).isEqualTo(RpcStatus.PERMISSION_DENIED));
+	}
+
+	@Test
+	void besideAnIssuerOnlyACertificateWithAPermissionOfTheApplicationIsAUser() {
+		joinBesideIssuer();
+		for (String route : List.of("--rpcnet.client.timeout=1m", throughDirector())) {
+			assertThat(guarded("job.example.com", route).name()).isEqualTo("job.example.com");
+			assertAnonymous(guarded("till.example.com", route), "till.example.com");
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void certificateOfAnOperatorIsNoUserButIdentifiesTheCallerOfBuiltInServices() {
+		joinBesideIssuer();
+		ConfigurableApplicationContext operator = start(ClientApplication.class,
+				this.certificates.named("operator.example.com"));
+		assertAnonymous(operator.getBean(Guarded.class), "operator.example.com");
+		assertThat(operator.getBean(RpcClientFactory.class).create(Catalog.class).services()).isNotNull();
+	}
+
+	@Test
+	@Tag("slow")
+	void whenMethodSecurityRejectsACertificateBesideAnIssuerThenSaysWhy() {
+		joinBesideIssuer("--rpcnet.security.default-rule=permit");
+		assertAnonymous(guarded("till.example.com"), "till.example.com");
+	}
+
+	@Test
+	@Tag("slow")
+	void developmentCertificateIsAUserBesideAnIssuer() {
+		String[] development = { "--rpcnet.server.ssl.enabled=true", "--rpcnet.dev.enabled=true",
+				"--rpcnet.dev.directory=" + this.folder.resolve("dev"), "--rpcnet.dev.permissions=rpcnet:read",
+				ISSUER };
+		this.nodes.join("server", this.nodes.start(GuardedApplication.class, development), Map.of(),
+				"certified.Guarded");
+		assertThat(this.nodes.start(ClientApplication.class, development).getBean(Guarded.class).name())
+			.isEqualTo("localhost");
+	}
+
+	private void joinBesideIssuer(String... properties) {
+		List<String> all = new ArrayList<>(List.of(ISSUER, "--rpcnet.security.directors=director.example.com",
+				"--rpcnet.security.identities.[job.example.com]=jobs:run",
+				"--rpcnet.security.identities.[director.example.com]=jobs:run",
+				"--rpcnet.security.identities.[operator.example.com]=rpcnet:read,rpcnet:control"));
+		all.addAll(List.of(properties));
+		ConfigurableApplicationContext server = start(GuardedApplication.class, this.certificates.node("server"),
+				all.toArray(String[]::new));
+		this.nodes.join("server", server, Map.of(), "certified.Guarded");
+	}
+
+	private String throughDirector() {
+		return "--rpcnet.client.directors="
+				+ start(DirectorApplication.class, this.certificates.named("director.example.com", "127.0.0.1"),
+						"--rpcnet.node.role=director", "--rpcnet.director.forward=certified.*")
+					.getBean(RpcServer.class)
+					.advertisedAddress();
+	}
+
+	private Guarded guarded(String name, String... properties) {
+		return start(ClientApplication.class, this.certificates.named(name), properties).getBean(Guarded.class);
+	}
+
+	private static void assertAnonymous(Guarded guarded, String name) {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(guarded::name)
+			.withMessageContainingAll("'" + name + "' is not a user", "'rpcnet.client.token.relay'",
+					"'rpcnet.security.identities'")
+			.returns(RpcStatus.UNAUTHENTICATED, RpcException::status);
 	}
 
 	@Test
@@ -179,6 +253,11 @@ class CertificateCallersTests {
 	@EnableMethodSecurity
 	@Import(GuardedService.class)
 	static class GuardedApplication {
+
+	}
+
+	@EnableAutoConfiguration
+	static class DirectorApplication {
 
 	}
 

@@ -64,9 +64,11 @@ class MethodSecurityTests {
 	void expressionsDecide(boolean isReactive, String method) {
 		String route = "guarded.Guarded." + method;
 		try (RawCaller caller = RawCaller.connect(isReactive ? reactive : imperative, null)) {
-			assertThat(call(caller, route, issuer.token("admin"), "1")).isEqualTo("1");
-			assertThat(call(caller, route, issuer.token("admin"), "2")).isEqualTo("PERMISSION_DENIED");
-			assertThat(call(caller, route, issuer.token("user"), "1")).isEqualTo("PERMISSION_DENIED");
+			assertThat(call(caller, route, scoped("admin"), "1")).isEqualTo("1");
+			assertThat(call(caller, route, scoped("admin"), "2")).isEqualTo("PERMISSION_DENIED");
+			assertThat(call(caller, route, scoped("user"), "1")).isEqualTo("PERMISSION_DENIED");
+			// Only access rules read this claim
+			assertThat(call(caller, route, issuer.token("admin"), "1")).isEqualTo("PERMISSION_DENIED");
 			assertThat(call(caller, route, null, "1")).isEqualTo("UNAUTHENTICATED");
 		}
 	}
@@ -90,6 +92,10 @@ class MethodSecurityTests {
 			assertThat(caller.call("guarded.Guarded.value", "user", "1")).isEqualTo("PERMISSION_DENIED");
 			assertThat(caller.call("guarded.Guarded.value", "garbage", "1")).isEqualTo("UNAUTHENTICATED");
 		}
+	}
+
+	private static String scoped(String scope) {
+		return issuer.token((claims) -> claims.claim("scope", scope));
 	}
 
 	private static String call(RawCaller caller, String route, String token, String json) {
@@ -117,25 +123,25 @@ class MethodSecurityTests {
 	static class GuardedService implements Guarded {
 
 		@Override
-		@PreAuthorize("hasAuthority('admin') and #value == 1")
+		@PreAuthorize("hasAuthority('SCOPE_admin') and #value == 1")
 		public Mono<Integer> mono(int value) {
 			return Mono.just(value);
 		}
 
 		@Override
-		@PreAuthorize("hasAuthority('admin') and #value == 1")
+		@PreAuthorize("hasAuthority('SCOPE_admin') and #value == 1")
 		public Flux<Integer> flux(int value) {
 			return Flux.just(value);
 		}
 
 		@Override
-		@PreAuthorize("hasAuthority('admin') and #value == 1")
+		@PreAuthorize("hasAuthority('SCOPE_admin') and #value == 1")
 		public int value(int value) {
 			return value;
 		}
 
 		@Override
-		@PreAuthorize("hasAuthority('admin') and #value == 1")
+		@PreAuthorize("hasAuthority('SCOPE_admin') and #value == 1")
 		public CompletableFuture<Integer> future(int value) {
 			return CompletableFuture.completedFuture(value);
 		}
