@@ -55,9 +55,9 @@ public final class DirectorAutoConfiguration {
 
 	@Bean
 	AttachedWorkers rpcAttachedWorkers(AttachGrants grants, ObjectProvider<ClusterMembership> membership,
-			ObjectProvider<ClientRuntime> client) {
+			ObjectProvider<ClientRuntime> client, TokenWithholding tokens) {
 		return new AttachedWorkers(grants, DirectorPropertiesReader.requireMembership(membership.getIfAvailable()),
-				() -> client.getObject().sockets().get());
+				() -> client.getObject().sockets().get(), tokens);
 	}
 
 	@Bean

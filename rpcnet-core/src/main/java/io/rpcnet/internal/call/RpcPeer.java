@@ -20,20 +20,22 @@ import org.jspecify.annotations.Nullable;
  * itself
  * @param verifiedDirector whether this node has attached to the peer, and has verified
  * that its certificate matches the configured host
+ * @param hasIssuer whether this node has attached to the peer, which verifies the tokens
+ * of users for it
  */
 public record RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop, @Nullable Name name,
-		boolean verifiedDirector) {
+		boolean verifiedDirector, boolean hasIssuer) {
 
 	public RpcPeer(SocketAddress address, @Nullable X509Certificate certificate, Executor loop) {
-		this(address, certificate, loop, null, false);
+		this(address, certificate, loop, null, false, false);
 	}
 
 	public RpcPeer named(@Nullable Name name) {
-		return new RpcPeer(this.address, this.certificate, this.loop, name, this.verifiedDirector);
+		return new RpcPeer(this.address, this.certificate, this.loop, name, this.verifiedDirector, this.hasIssuer);
 	}
 
-	public RpcPeer asVerifiedDirector() {
-		return new RpcPeer(this.address, this.certificate, this.loop, this.name, true);
+	public RpcPeer asDirector(boolean verified, boolean hasIssuer) {
+		return new RpcPeer(this.address, this.certificate, this.loop, this.name, verified, hasIssuer);
 	}
 
 	/**

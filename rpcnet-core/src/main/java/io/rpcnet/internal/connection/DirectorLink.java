@@ -100,8 +100,8 @@ final class DirectorLink {
 	private boolean isRejection(ChannelHandlerContext context, ByteBuf frame) {
 		Attachment.Confirmation response = Attachment.Confirmation.read(frame);
 		if (response != null) {
-			RpcPeer director = ConnectionOpening.peer(context.channel());
-			serve(response, this.hostVerified ? director.asVerifiedDirector() : director);
+			serve(response,
+					ConnectionOpening.peer(context.channel()).asDirector(this.hostVerified, response.hasIssuer()));
 			return false;
 		}
 		if (FrameHeaderCodec.frameType(frame) == FrameType.ERROR) {

@@ -33,6 +33,8 @@ public final class TokenWithholding implements VoucherSource, SmartInitializingS
 
 	private volatile VoucherSource vouchers = VoucherSource.WITHOUT_ISSUER;
 
+	private volatile boolean hasIssuer;
+
 	/**
 	 * Create the policy of a director.
 	 * @param configured the value of {@link #KEY}, or null if it is not set
@@ -60,7 +62,15 @@ public final class TokenWithholding implements VoucherSource, SmartInitializingS
 		}
 		if (found != null) {
 			this.vouchers = found.vouchers();
+			this.hasIssuer = found.hasIssuer();
 		}
+	}
+
+	/**
+	 * Return whether this director verifies the tokens of users for its attached workers.
+	 */
+	public boolean vouchesForUsers() {
+		return this.allContracts && this.hasIssuer;
 	}
 
 	/**

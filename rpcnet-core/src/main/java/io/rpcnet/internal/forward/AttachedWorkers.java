@@ -27,6 +27,7 @@ import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.WorkerLink;
 import io.rpcnet.internal.connection.control.Attachment;
 import io.rpcnet.internal.connection.control.DirectorNotices;
+import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.log.Printable;
@@ -57,6 +58,8 @@ public final class AttachedWorkers implements Attachments {
 
 	private final Supplier<RpcConnectionFactory> connections;
 
+	private final TokenWithholding tokens;
+
 	/** The newest link of each worker, by its id. Changed under this object's lock. */
 	private final Map<String, Attached> workers = new ConcurrentHashMap<>();
 
@@ -69,13 +72,14 @@ public final class AttachedWorkers implements Attachments {
 	 * @param membership the membership of this node
 	 */
 	public AttachedWorkers(AttachGrants grants, ClusterMembership membership,
-			Supplier<RpcConnectionFactory> connections) {
+			Supplier<RpcConnectionFactory> connections, TokenWithholding tokens) {
 		this.admission = new WorkerAdmission(grants, this.warnings);
 		this.members = (membership instanceof AttachedMembers known) ? known : null;
 		this.directors = new DirectorList(membership);
 		this.notices = new DirectorNotices(() -> grants.isEmpty() ? this.directors.confirmation()
 				: this.directors.confirmation().withWorkers(this.workers.size()));
 		this.connections = connections;
+		this.tokens = tokens;
 		this.directors.onChange(this::announce);
 	}
 
@@ -152,8 +156,12 @@ public final class AttachedWorkers implements Attachments {
 	}
 
 	private void announce(Attachment.Confirmation directors) {
-		this.workers.values().forEach((worker) -> worker.link.announce(directors));
+		this.workers.values().forEach((worker) -> worker.link.announce(forWorkers(directors)));
 		this.notices.changed();
+	}
+
+	private Attachment.Confirmation forWorkers(Attachment.Confirmation directors) {
+		return directors.withIssuer(this.tokens.vouchesForUsers());
 	}
 
 	/** One link of a worker. Runs on the event loop of the link. */
@@ -178,10 +186,10 @@ public final class AttachedWorkers implements Attachments {
 
 		private void open(DirectorList directors, boolean planned) {
 			this.link.setDraining(this.node.state() == NodeState.DRAINING);
-			this.link.open(AttachedWorkers.this.connections.get(), directors.confirmation(), this)
+			this.link.open(AttachedWorkers.this.connections.get(), forWorkers(directors.confirmation()), this)
 				.subscribe(null, (ex) -> logger.debug("A worker could not be attached: {}", Printable.text(ex)), () -> {
 					add(planned);
-					this.link.announce(directors.confirmation());
+					this.link.announce(forWorkers(directors.confirmation()));
 					this.link.connection().onClose().subscribe(null, null, this::remove);
 				});
 		}

@@ -281,7 +281,8 @@ public final class TokenGate implements CallGate {
 		}
 
 		private Certified certified(Settings now, Caller caller) {
-			return new Certified(caller, TokenGate.this.hasIssuer ? now.certificates().besideTokens(caller) : caller);
+			boolean hasUsers = TokenGate.this.hasIssuer || this.peer.hasIssuer();
+			return new Certified(caller, hasUsers ? now.certificates().besideTokens(caller) : caller);
 		}
 
 		@Override

@@ -110,9 +110,10 @@ public final class HttpAcceptor {
 	// A responder that serves one call needs no event loop to confine its state, but its
 	// handler must not run on the thread that has verified a token
 	private RpcResponder responder(SocketAddress address, CallOrigin origin) {
-		return new RpcResponder(this.runtime, new RpcPeer(address, null,
-				(task) -> RpcScheduler.CALLS.get().schedule(task), this.counter.name(), false), PayloadCodecs.JSON,
-				null, origin, this.counter, this.limits);
+		return new RpcResponder(
+				this.runtime, new RpcPeer(address, null, (task) -> RpcScheduler.CALLS.get().schedule(task),
+						this.counter.name(), false, false),
+				PayloadCodecs.JSON, null, origin, this.counter, this.limits);
 	}
 
 }

@@ -21,8 +21,10 @@
  * To reject the worker, a director sends an ERROR frame with the code 0x3
  * (REJECTED_SETUP). To accept it, the director responds with a SETUP that contains a
  * {@code message/x.rpcnet.attached.v0} entry, whose lines are the director's id, the
- * number of directors, and the id of each director. For the rest of the protocol, the
- * director is then the client, and the worker is the server.
+ * number of directors, and the id of each director. If the director verifies the tokens
+ * of users for the worker, it adds an empty {@code message/x.rpcnet.issuer.v0} entry, and
+ * the worker treats certificates as a node with an issuer does. For the rest of the
+ * protocol, the director is then the client, and the worker is the server.
  * <p>
  * Both sides send notices as METADATA_PUSH frames with composite metadata:
  * <ul>

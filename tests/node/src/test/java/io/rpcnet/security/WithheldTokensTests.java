@@ -56,6 +56,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -170,7 +171,7 @@ class WithheldTokensTests {
 	private static String token(String name, String... permissions) {
 		return issuer.token((claims) -> claims.subject(name)
 			.jwtID(UUID.randomUUID().toString())
-			.claim("permissions", List.of(permissions)));
+			.claim("scope", String.join(" ", permissions)));
 	}
 
 	private static Context as(String token) {
@@ -223,6 +224,26 @@ class WithheldTokensTests {
 
 	private static void assertOpenIsRejected(Context context, RpcStatus status, String message) {
 		assertRejected(() -> vault("till").open().contextWrite(context).block(SOON), status, message);
+	}
+
+	@Test
+	void certificateIsNoUserOnAWorkerThatLeavesTokensToItsDirector() {
+		try (ConfigurableApplicationContext stall = nodes.start(Worker.class, nodes.certificate("stall.example.com"),
+				"--rpcnet.node.attach-to=" + rpc(withholding), "--rpcnet.node.label=stall",
+				"--rpcnet.node.tags.name=stall", "--rpcnet.security.identities.[job.example.com]=jobs:run")) {
+			await().atMost(SOON).until(() -> withholding.getBean(ClusterMembership.class).workers().all().size() == 4);
+			for (String caller : List.of("front", "job")) {
+				run(Client.class, caller, "--rpcnet.cluster.enabled=false",
+						"--rpcnet.client.directors=" + rpc(withholding))
+					.getBean(Vault.class)
+					.peek()
+					.contextWrite(RpcContext.ofTags(Map.of("name", "stall"))::putInto)
+					.block(SOON);
+			}
+			assertThat(calls).containsExactly("stall: peek by anonymous", "stall: peek by job.example.com");
+			assertThat(stall.getBean(CallGate.class).hasIssuer()).isFalse();
+		}
+		await().atMost(SOON).until(() -> withholding.getBean(ClusterMembership.class).workers().all().size() == 3);
 	}
 
 	@Test

@@ -42,6 +42,8 @@ public record Attachment(byte[] node, Set<String> directors, Set<String> replaci
 
 	private static final String WORKERS = "message/x.rpcnet.attached-workers.v0";
 
+	private static final String ISSUER = "message/x.rpcnet.issuer.v0";
+
 	private static final String REPLACING = "message/x.rpcnet.replacing.v0";
 
 	/** The most directors that a worker reads from a confirmation. */
@@ -112,11 +114,14 @@ public record Attachment(byte[] node, Set<String> directors, Set<String> replaci
 	 * @param ids their ids, including its own
 	 * @param workers how many workers are attached to the director; sent only to clients
 	 * @param attaches whether workers may attach to it; sent only to clients
+	 * @param hasIssuer whether it verifies the tokens of users for its workers; sent only
+	 * to workers
 	 */
-	public record Confirmation(String director, int directors, Set<String> ids, int workers, boolean attaches) {
+	public record Confirmation(String director, int directors, Set<String> ids, int workers, boolean attaches,
+			boolean hasIssuer) {
 
 		public Confirmation(String director, int directors, Set<String> ids) {
-			this(director, directors, ids, 0, false);
+			this(director, directors, ids, 0, false, false);
 		}
 
 		/**
@@ -135,13 +140,20 @@ public record Attachment(byte[] node, Set<String> directors, Set<String> replaci
 
 		/** Return this confirmation with the number of attached workers. */
 		public Confirmation withWorkers(int workers) {
-			return new Confirmation(this.director, this.directors, this.ids, workers, true);
+			return new Confirmation(this.director, this.directors, this.ids, workers, true, this.hasIssuer);
+		}
+
+		public Confirmation withIssuer(boolean hasIssuer) {
+			return new Confirmation(this.director, this.directors, this.ids, this.workers, this.attaches, hasIssuer);
 		}
 
 		public ByteBuf encode() {
 			ByteBuf out = writeLines(Unpooled.buffer(), CONFIRMATION,
 					Stream.concat(Stream.of(this.director, String.valueOf(this.directors)), this.ids.stream())
 						.toList());
+			if (this.hasIssuer) {
+				writeLines(out, ISSUER, List.of());
+			}
 			return this.attaches ? writeLines(out, WORKERS, List.of(String.valueOf(this.workers))) : out;
 		}
 
@@ -161,7 +173,8 @@ public record Attachment(byte[] node, Set<String> directors, Set<String> replaci
 				return null;
 			}
 			Confirmation read = new Confirmation(lines.get(0), Integer.parseInt(lines.get(1)),
-					Set.copyOf(lines.subList(2, lines.size())));
+					Set.copyOf(lines.subList(2, lines.size())))
+				.withIssuer(MetadataEntry.find(metadata, ISSUER) != null);
 			List<String> workers = readLines(metadata, WORKERS);
 			return (!workers.isEmpty() && workers.get(0).matches("[0-9]{1,9}"))
 					? read.withWorkers(Integer.parseInt(workers.get(0))) : read;
