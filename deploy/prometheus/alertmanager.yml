@@ -8,7 +8,7 @@ route:
   repeat_interval: 4h
   routes:
     # One fault fires these alerts on its origin and on all its callers. They share one notification and one runbook
-    - matchers: ['alertname =~ "CalledNodeFails|CalledNodeSlow|CallsRefused|ClientCallsFail|FieldMismatch|HighErrorRate|HighLatency"']
+    - matchers: ['alertname =~ "CalledNodeFails|CalledNodeSlow|CallsRefused|ClientCallsFail|HighErrorRate|HighLatency"']
       group_by: [namespace]
 
 receivers:

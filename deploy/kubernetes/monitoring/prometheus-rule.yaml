@@ -159,14 +159,6 @@ spec:
           annotations:
             summary: "Contracts failing over to another region because no local worker is available: {{ $value }}"
             runbook_url: "https://docs.example.com/rpcnet/runbooks.html#calls-leave-the-region"
-        - alert: FieldMismatch
-          expr: sum by (job, instance, service, method) (increase(rpc_field_mismatches_total[5m])) > 0
-          for: 1m
-          labels:
-            severity: warning
-          annotations:
-            summary: "{{ $labels.instance }} loses a field in payloads of {{ $labels.service }}.{{ $labels.method }}"
-            runbook_url: "https://docs.example.com/rpcnet/runbooks.html#a-worker-refuses-calls"
         - alert: NodeDrained
           expr: max by (job, instance) (rpc_node_draining) == 1
           for: 30m

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 import io.rpcnet.internal.schema.Keywords;
+import io.rpcnet.internal.schema.Nullability;
 
 /**
  * Compares the properties of a class. The reader may also be a map.
@@ -40,8 +41,9 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 				unsent.remove(reader);
 				compareSent(name, sent, reader);
 			}
+			else if (!compareWithMap(name, sent, this.now) && !isRenamed(name)
 			// The previous service also ignored a computed property
-			else if (!compareWithMap(name, sent, this.now) && !sent.has("readOnly")) {
+					&& !sent.has("readOnly")) {
 				this.findings.add(place(name) + " was removed", Findings.LOST);
 			}
 		});
@@ -80,6 +82,7 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 				compareWithMap(name, written, this.before);
 			}
 		});
+		missing.keySet().removeIf(this::isRenamed);
 		missing.forEach((name, property) -> {
 			if (property.has("readOnly")) {
 				this.findings.warn(place(name) + " was removed",
@@ -89,6 +92,39 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 				this.findings.add(place(name) + " was removed", "callers of %s get null or zero for it");
 			}
 		});
+	}
+
+	/**
+	 * Report a removed property if the reader takes it and a new one for the two names of
+	 * a primitive.
+	 * @return whether it was reported
+	 */
+	private boolean isRenamed(String removed) {
+		PayloadType reader = this.findings.direction().reader(this.before, this.now);
+		PayloadType writer = this.findings.direction().writer(this.before, this.now);
+		for (String added : this.now.properties().keySet()) {
+			String lacked = this.findings.direction().reader(removed, added);
+			String unknown = this.findings.direction().writer(removed, added);
+			if (!reader.properties().containsKey(unknown) && readerOf(unknown, reader) == null
+					&& !reader.value().has("additionalProperties")
+					&& writer.properties().keySet().stream().noneMatch((name) -> lacked.equals(readerOf(name, reader)))
+					&& isMistaken(property(writer, unknown), property(reader, lacked))) {
+				this.findings.add("%s was replaced by '%s'".formatted(place(removed), added),
+						"calls to %s fail or lose its value");
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private static boolean isMistaken(PayloadValue unknown, PayloadValue lacked) {
+		return lacked.isPrimitive() && !lacked.has("readOnly") && !lacked.has("writeOnly") && !unknown.has("writeOnly")
+				&& !lacked.schema().path(Keywords.OMITTED).asString("").equals("empty")
+				&& !kind(lacked).equals("string") && kind(lacked).equals(kind(unknown));
+	}
+
+	private static String kind(PayloadValue value) {
+		return Nullability.typeOf(value.schema()).replace("integer", "number");
 	}
 
 	private void compareReceived(String name, PayloadValue written) {

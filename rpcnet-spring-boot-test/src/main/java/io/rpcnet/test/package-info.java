@@ -22,7 +22,9 @@
  * <li>{@code List} to {@code Set} warns in a request.</li>
  * <li>A removed or renamed field always fails. With {@code @JsonAlias} for the old name,
  * a renamed field or enum constant fails only in a response.</li>
- * <li>A removed computed getter warns in a response.</li>
+ * <li>A removed computed getter warns in a response. It fails in a request if the class
+ * gains a primitive field of the same kind, because the service takes that for a renamed
+ * field.</li>
  * <li>A new enum constant fails in a response, unless the recorded enum has a
  * {@code @JsonEnumDefaultValue}.</li>
  * <li>A new subtype of a sealed type fails in a response, or warns if there is a

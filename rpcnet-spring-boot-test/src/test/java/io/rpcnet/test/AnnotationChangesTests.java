@@ -14,6 +14,7 @@ import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIdentityInfo;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
@@ -59,6 +60,8 @@ class AnnotationChangesTests {
 			reordered | changed from an array of x, y to an array of y, x
 			identified | changed from Part to an object or its id
 			open | 'Open' no longer has properties with any name
+			renamed | 'Bill.cents' was replaced by 'amount', so calls to 'renamed' fail
+			stored | 'Flag.empty' was replaced by 'urgent', so calls to 'stored' fail
 			""")
 	void changeBreaksCallers(String method, String change) {
 		assertThat(about(method, result.breaking())).first().asString().contains(change);
@@ -115,6 +118,10 @@ class AnnotationChangesTests {
 
 		void open(Open open);
 
+		Bill renamed();
+
+		void stored(Flag flag);
+
 		List<Id> unchanged(Id id, Month month);
 
 		void relaxed(@Digits(integer = 5, fraction = 2) BigDecimal price, @Past LocalDate day);
@@ -167,6 +174,18 @@ class AnnotationChangesTests {
 
 		}
 
+		record Bill(int cents) {
+		}
+
+		record Flag(String name) {
+
+			@JsonProperty
+			boolean isEmpty() {
+				return this.name.isEmpty();
+			}
+
+		}
+
 		class Open {
 
 			@JsonAnySetter
@@ -212,6 +231,10 @@ class AnnotationChangesTests {
 		Part identified();
 
 		void open(Open open);
+
+		Bill renamed();
+
+		void stored(Flag flag);
 
 		List<Id> unchanged(Id id, Month month);
 
@@ -272,6 +295,12 @@ class AnnotationChangesTests {
 
 			public Part next;
 
+		}
+
+		record Bill(long amount) {
+		}
+
+		record Flag(String name, boolean urgent) {
 		}
 
 		class Open {

@@ -26,8 +26,9 @@ record TypeChange(Version before, Version after, boolean warningSuffices) {
 			"int a, @NotNull String b", "int a, @NotBlank String b", "int a, @NotEmpty String b",
 			"int a, @Size(max = 3) String b", "int a, @Size(min = 2, max = 4) String b",
 			"int a, @Pattern(regexp = \"t.*\") String b", "@Positive int a", "@Min(1) int a", "@Max(1) int a",
-			"@PositiveOrZero int a", "int a, @Min(1) int d", "int a, @Min(0) int d", "int a, List<@NotNull String> e",
-			"int a, List<String> e", "int a, @NotEmpty List<String> e");
+			"@PositiveOrZero int a", "int a, @Min(1) int d", "int a, @Min(0) int d", "int a, boolean f",
+			"@JsonProperty(\"g\") int a", "@JsonProperty(\"g\") @JsonAlias(\"a\") int a",
+			"int a, List<@NotNull String> e", "int a, List<String> e", "int a, @NotEmpty List<String> e");
 
 	private static final List<String> CONSTANTS = List.of("A, B", "A", "A, B, C", "A, @JsonProperty(\"X\") B",
 			"A, @JsonProperty(\"X\") @JsonAlias(\"B\") B", "A, @JsonAlias(\"X\") B");

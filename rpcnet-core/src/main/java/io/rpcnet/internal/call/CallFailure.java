@@ -79,11 +79,6 @@ public record CallFailure(RpcStatus status, Reason reason, String subject, @Null
 		/** This node cannot decode the payload. */
 		PAYLOAD,
 
-		/**
-		 * A payload lacks a required field and has an unknown one. The call may succeed.
-		 */
-		FIELD,
-
 		/** A call of the handler has failed. */
 		NESTED,
 

@@ -101,14 +101,6 @@ public interface MethodMonitor {
 	}
 
 	/**
-	 * Record that a payload lacks a required field and has an unknown one. Does nothing
-	 * by default.
-	 * @param description names the type and both fields
-	 */
-	default void mismatched(String description) {
-	}
-
-	/**
 	 * Record that a call has timed out in a queue inside the application, which no limit
 	 * protects. Does nothing by default.
 	 */

@@ -91,12 +91,6 @@ record MethodMonitors(MethodMonitor first, MethodMonitor second) implements Meth
 	}
 
 	@Override
-	public void mismatched(String description) {
-		this.first.mismatched(description);
-		this.second.mismatched(description);
-	}
-
-	@Override
 	public void overloaded() {
 		this.first.overloaded();
 		this.second.overloaded();

@@ -22,7 +22,6 @@ import tools.jackson.databind.json.JsonMapper;
 
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
-import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.ModelVisibility;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.codec.jackson.time.PatternZone;
@@ -39,8 +38,6 @@ public final class ApplicationJackson {
 	private final Supplier<ObjectProvider<JsonMapper>> httpMappers;
 
 	private final Supplier<ObjectProvider<JacksonModule>> modules;
-
-	private final ObjectProvider<CallMonitor> monitors;
 
 	private final SerializationProperties properties;
 
@@ -59,8 +56,7 @@ public final class ApplicationJackson {
 	// The suppliers keep the classes of Jackson from loading during startup
 	ApplicationJackson(SerializationProperties properties, @Nullable TimeZone httpZone, PageSizes pageSizes,
 			int maxFileBytes, @Nullable PayloadListener listener, Supplier<ObjectProvider<JsonMapper>> httpMappers,
-			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<CallMonitor> monitors,
-			ObjectProvider<RpcMapperCustomizer> customizers) {
+			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<RpcMapperCustomizer> customizers) {
 		this.properties = properties;
 		this.httpZone = httpZone;
 		this.pageSizes = pageSizes;
@@ -68,7 +64,7 @@ public final class ApplicationJackson {
 		this.listener = listener;
 		this.httpMappers = httpMappers;
 		this.modules = modules;
-		this.monitors = monitors;
+
 		if (appliesViews()) {
 			List<JacksonModule> added = moduleBeans();
 			ObjectMapper http = httpMapper();
@@ -84,11 +80,6 @@ public final class ApplicationJackson {
 	/** Return an instance that contributes nothing. */
 	public static ApplicationJackson none() {
 		return ApplicationJacksonFactory.withoutBeans();
-	}
-
-	/** Return the monitors of the application's calls. May block. */
-	CallMonitor monitor() {
-		return CallMonitor.of(this.monitors.stream().toList());
 	}
 
 	PageSizes pageSizes() {

@@ -15,7 +15,6 @@ import tools.jackson.databind.json.JsonMapper;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
-import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.codec.jackson.PageSizes;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.transport.ServerProperties;
@@ -42,7 +41,7 @@ public final class ApplicationJacksonFactory {
 				pageSizes, largestPayload(environment, beans),
 				beans.getBeanProvider(PayloadListener.class).getIfUnique(),
 				() -> beans.getBeanProvider(JsonMapper.class), () -> beans.getBeanProvider(JacksonModule.class),
-				beans.getBeanProvider(CallMonitor.class), beans.getBeanProvider(RpcMapperCustomizer.class));
+				beans.getBeanProvider(RpcMapperCustomizer.class));
 	}
 
 	static ApplicationJackson withoutBeans() {

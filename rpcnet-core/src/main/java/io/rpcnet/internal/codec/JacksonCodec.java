@@ -15,7 +15,6 @@ import tools.jackson.databind.ObjectReader;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.cbor.CborShape;
 import io.rpcnet.internal.cbor.ChunkedOutput;
-import io.rpcnet.internal.codec.jackson.UnknownFields;
 
 /**
  * A codec that uses Jackson. It can exist for types that Jackson cannot write or read.
@@ -31,8 +30,6 @@ abstract class JacksonCodec implements ValueCodec {
 
 	private final JacksonFailures failures;
 
-	private final RenamedFields renamed;
-
 	private final Map<JavaType, HeapLayout> layouts = new ConcurrentHashMap<>();
 
 	/** Whether encoding may read files, and therefore block. */
@@ -43,7 +40,7 @@ abstract class JacksonCodec implements ValueCodec {
 		this.types = types;
 		this.readsFiles = readsFiles;
 		this.failures = new JacksonFailures(format.mimeType(), displayName);
-		this.renamed = new RenamedFields(format);
+
 	}
 
 	@Override
@@ -79,9 +76,7 @@ abstract class JacksonCodec implements ValueCodec {
 		catch (RuntimeException ex) {
 			throw this.failures.unreadable(this, (ex instanceof JacksonException known) ? named(known) : ex);
 		}
-		finally {
-			this.renamed.check(data);
-		}
+
 	}
 
 	abstract @Nullable Object read(JsonParser parser);
@@ -93,8 +88,7 @@ abstract class JacksonCodec implements ValueCodec {
 
 	/** Return the reader of the value with an index in the payload. */
 	final ObjectReader reader(int index) {
-		return this.format.reader(this.types.get(index), index)
-			.withAttribute(UnknownFields.Listener.class, this.renamed);
+		return this.format.reader(this.types.get(index), index);
 	}
 
 	/** Return the layout of a type that the payload contains. */

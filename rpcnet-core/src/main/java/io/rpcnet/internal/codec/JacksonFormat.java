@@ -21,8 +21,6 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.SerializationFeature;
 import tools.jackson.databind.cfg.MapperConfig;
 
-import io.rpcnet.internal.call.MethodMonitor;
-import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.cbor.ChunkedOutput;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.OmittedValues;
@@ -31,7 +29,6 @@ import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.codec.jackson.UndeclaredClasses;
 import io.rpcnet.internal.codec.jackson.UnknownFields;
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
-import io.rpcnet.internal.contract.ContractMethod;
 
 /**
  * A format of Jackson, shared by its codecs.
@@ -107,11 +104,6 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 	JacksonFormat overHttp() {
 		return new JacksonFormat(this.mimeType, this.mapper, this.check, this.names, this.application, this.informed,
 				true);
-	}
-
-	/** Return the monitor of a method, on the side that uses this format. */
-	MethodMonitor monitor(ContractMethod method) {
-		return this.application.monitor().monitor(this.names.client() ? Side.CLIENT : Side.SERVER, method);
 	}
 
 	JsonParser parser(ByteBuf data) {

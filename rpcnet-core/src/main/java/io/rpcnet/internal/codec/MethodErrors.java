@@ -2,6 +2,7 @@ package io.rpcnet.internal.codec;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -294,21 +295,33 @@ public final class MethodErrors {
 					values.put(property.name(), this.details.read(property.type(), json));
 				}
 			}
-			if (values.size() < error.properties().size() && values.size() < fields.size()
-					&& this.renamed.add(error.type())) {
-				warnOfRenaming(error, fields.keySet());
+			if (values.size() < error.properties().size() && values.size() < fields.size()) {
+				checkRenaming(error, fields);
 			}
 		}
 		return values;
 	}
 
 	// A server sends every property, even if it is null
-	private static void warnOfRenaming(DeclaredError error, Set<String> received) {
-		List<String> known = error.properties().stream().map(ErrorProperty::name).toList();
-		logger.warn(
-				"The received {} lacks {} and has the unknown properties {}. If a property was renamed, its value is lost: restore the name",
-				error.exception().getName(), known.stream().filter((name) -> !received.contains(name)).toList(),
-				Printable.text(received.stream().filter((name) -> !known.contains(name)).toList()));
+	private void checkRenaming(DeclaredError error, Map<String, String> received) {
+		List<ErrorProperty> missing = error.properties()
+			.stream()
+			.filter((each) -> !received.containsKey(each.name()))
+			.toList();
+		Map<String, String> unknown = new LinkedHashMap<>(received);
+		error.properties().forEach((each) -> unknown.remove(each.name()));
+		String problem = "The received %s lacks %s and has the unknown properties %s. If a property was renamed, its value is lost: restore the name"
+			.formatted(error.exception().getName(), missing.stream().map(ErrorProperty::name).toList(),
+					Printable.text(unknown.keySet()));
+		if (this.renamed.add(error.type())) {
+			logger.warn("{}", problem);
+		}
+		for (ErrorProperty property : missing) {
+			if (property.type() instanceof Class<?> type && type.isPrimitive()) {
+				String kind = (type == boolean.class) ? "true|false" : (type == char.class) ? "\".\"" : "-?\\d.*";
+				Assert.state(unknown.values().stream().noneMatch((json) -> json.matches(kind)), problem);
+			}
+		}
 	}
 
 	/** Fails when the error is sent, which is then sent without details. */

@@ -571,14 +571,6 @@ public final class RecentCalls implements CallMonitor {
 			}
 		}
 
-		@Override
-		public void mismatched(String description) {
-			if (this.declared != null) {
-				this.declared.record(new CallFailure(RpcStatus.INVALID_ARGUMENT, Reason.FIELD, description, null), "",
-						"", false, "", 0, now());
-			}
-		}
-
 	}
 
 }

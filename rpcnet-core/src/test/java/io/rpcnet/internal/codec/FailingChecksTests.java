@@ -5,15 +5,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Answers;
 import org.mockito.MockedStatic;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import io.rpcnet.codec.PayloadCodec;
-import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
@@ -52,17 +48,6 @@ class FailingChecksTests {
 		assertThat(output).doesNotContain(WARNING);
 	}
 
-	@ParameterizedTest
-	@ValueSource(classes = { IllegalStateException.class, NoSuchMethodError.class })
-	void whenCheckForRenamedFieldsFailsThenPayloadIsDecoded(Class<? extends Throwable> failure) {
-		ValueCodec codec = Format.json().value(Level.class);
-		try (MockedStatic<Contract> contracts = mockStatic(Contract.class, Answers.CALLS_REAL_METHODS)) {
-			contracts.when(() -> Contract.showsNullness(Level.class)).thenThrow(failure);
-			assertThat(codec.decode(Format.JSON.parse("{\"count\": 1, \"added\": 2}"))).isEqualTo(new Level(1));
-			contracts.verify(() -> Contract.showsNullness(Level.class));
-		}
-	}
-
 	private static void startAndCall() {
 		List<PayloadCodec> formats = PayloadCodecs.with(List.of());
 		ContractMethod method = Contract.of(Orders.class).methods().get(0);
@@ -85,9 +70,6 @@ class FailingChecksTests {
 
 		public String article;
 
-	}
-
-	record Level(int count) {
 	}
 
 }

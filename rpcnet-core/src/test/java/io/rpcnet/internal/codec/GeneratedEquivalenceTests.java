@@ -2,13 +2,16 @@ package io.rpcnet.internal.codec;
 
 import java.io.IOException;
 import java.lang.reflect.Type;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude.Include;
@@ -142,7 +145,19 @@ class GeneratedEquivalenceTests {
 		for (int i = 0; i < 10; i++) {
 			Outcomes.assertSameDecoding(codec, Outcomes.damaged(bytes, random));
 		}
+		for (byte[] renamed : renamed(bytes)) {
+			Outcomes.assertSameDecoding(codec, renamed);
+		}
 		return Outcomes.assertSameDecoding(codec, bytes).startsWith("INVALID_ARGUMENT") ? 0 : 1;
+	}
+
+	/** Return a payload with each of some names changed, as another version sends it. */
+	private static List<byte[]> renamed(byte[] bytes) {
+		String text = new String(bytes, StandardCharsets.ISO_8859_1);
+		return Stream.of("count", "value", "name")
+			.filter(text::contains)
+			.map((name) -> text.replace(name, name.toUpperCase(Locale.ROOT)).getBytes(StandardCharsets.ISO_8859_1))
+			.toList();
 	}
 
 	private static @Nullable ValueCodec codec(JacksonPayloadCodec format, Type type) {

@@ -118,8 +118,10 @@ class MethodErrorsTests {
 		receive(caller, frame("accessors", common + "}"));
 		receive(caller, frame("accessors", common + ",\"count\":1,\"added\":1}"));
 		assertThat(output).doesNotContain("renamed");
-		receive(caller, frame("accessors", common + ",\"total\":1}"));
-		receive(caller, frame("accessors", common + ",\"total\":1}"));
+		assertThat(receive(caller, frame("accessors", common + ",\"total\":\"1\"}"))).isInstanceOf(WithAccessors.class);
+		assertThat(receive(caller, frame("accessors", common + ",\"total\":1}")))
+			.isExactlyInstanceOf(RpcException.class)
+			.hasStackTraceContaining("lacks [count]");
 		assertThat(output).containsOnlyOnce("WithAccessors lacks [count] and has the unknown properties [total]");
 	}
 

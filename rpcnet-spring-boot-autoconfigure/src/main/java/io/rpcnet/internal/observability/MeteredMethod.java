@@ -163,12 +163,6 @@ final class MeteredMethod implements MethodMonitor {
 	}
 
 	@Override
-	public void mismatched(String description) {
-		counter("rpc.field.mismatches", "Sampled payloads that lack a required field and have an unknown one")
-			.increment();
-	}
-
-	@Override
 	public void ended(MonitoredCall call, @Nullable RpcStatus failure, long nanos) {
 		this.open.decrement();
 		this.duration.record(nanos, TimeUnit.NANOSECONDS);

@@ -25,7 +25,6 @@ import javax.net.ssl.SSLSocketFactory;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.sun.net.httpserver.HttpServer;
-import io.micrometer.core.instrument.MeterRegistry;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -407,12 +406,8 @@ class WhyCommandTests {
 	}
 
 	@Test
-	void renamedFieldIsAProblemAWarningAndAMetric(CapturedOutput output) {
-		assertExplained(orders::levels,
-				"shop loses a field of the responses of why.Orders.levels: the received Level lacks 'pieces', 'name' and has the unknown field 'units'");
-		assertThat(output).containsOnlyOnce("In payloads of 'why.Orders.levels'");
-		assertThat(started.get("shop").getBean(MeterRegistry.class).get("rpc.field.mismatches").counter().count())
-			.isPositive();
+	void renamedFieldIsAProblem() {
+		assertExplained(orders::levels, "shop cannot decode the responses of why.Orders.levels");
 	}
 
 	@Test

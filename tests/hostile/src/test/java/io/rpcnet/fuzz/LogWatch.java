@@ -22,7 +22,7 @@ public final class LogWatch extends AppenderBase<ILoggingEvent> {
 
 	/** The loggers that limit their own warnings, however many inputs there are. */
 	private static final Set<String> RATE_LIMITED = Set.of(DroppedOneWayCalls.class.getName(),
-			"io.rpcnet.internal.codec.RenamedFields", ArgumentsCodec.class.getName());
+			ArgumentsCodec.class.getName());
 
 	private final List<String> lines = new ArrayList<>();
 

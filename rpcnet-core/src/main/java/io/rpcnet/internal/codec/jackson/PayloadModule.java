@@ -20,6 +20,7 @@ import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.ser.std.StdScalarSerializer;
 
 import io.rpcnet.internal.codec.jackson.support.Libraries;
+import io.rpcnet.internal.codec.jackson.support.PrimitiveParameters;
 import io.rpcnet.internal.codec.jackson.time.ExactTimes;
 import io.rpcnet.internal.codec.jackson.time.LegacyTimeDeserializers;
 import io.rpcnet.internal.codec.jackson.time.LegacyTimeSerializers;
@@ -62,6 +63,7 @@ public final class PayloadModule extends SimpleModule {
 		context.addDeserializerModifier(new LegacyTimeDeserializers());
 		context.addDeserializerModifier(new Projections());
 		context.addDeserializerModifier(new NumberRanges());
+		context.addDeserializerModifier(new PrimitiveParameters());
 		new FileTypes().addTo(context);
 		if (PageSizes.SPRING_DATA_PRESENT) {
 			new SpringDataTypes().addTo(context);

@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.util.StringUtils;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.BeanDescription;
@@ -14,11 +15,14 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
+import io.rpcnet.internal.codec.jackson.support.PrimitiveParameters;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 
 /**
  * Names each received field that a class does not have, once. It is ignored, because the
- * other side may have a newer version of the class.
+ * other side may have a newer version of the class. It is rejected if it may be the
+ * renamed form of a {@link PrimitiveParameters missing parameter}.
  * <p>
  * A class also does not read what its own getters compute. That is not logged.
  */
@@ -40,8 +44,15 @@ public final class UnknownFields extends DeserializationProblemHandler {
 	public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
 			ValueDeserializer<?> deserializer, Object owner, String name) {
 		Class<?> type = (owner instanceof Class<?> raw) ? raw : owner.getClass();
-		if (context.getAttribute(Listener.class) instanceof Listener listener && name.length() <= LONGEST_NAME) {
-			listener.unknown(context, type, name);
+		String missing = PrimitiveParameters.findMissing(context, type, name, parser);
+		if (missing != null
+				&& !(context.getAttribute(CONTRACT) instanceof String contract && Contract.isBuiltIn(contract))) {
+			throw new RejectedValueException(
+					("%s lacks '%s' and has the unknown field '%3$s'. If the field was renamed, add @JsonAlias(\"%3$s\") to '%2$s' in the receiver's class. "
+							+ "If the fields are unrelated, add @JsonIgnoreProperties(\"%3$s\") to that class")
+						.formatted(type.getSimpleName(), missing,
+								Printable.text(StringUtils.truncate(name, LONGEST_NAME))),
+					type);
 		}
 		if (!parser.hasToken(JsonToken.VALUE_NULL) && isNew(type, name)
 				&& !isWritten(context.introspectBeanDescription(context.constructType(type)), name)) {
@@ -69,18 +80,11 @@ public final class UnknownFields extends DeserializationProblemHandler {
 	}
 
 	/** Return whether a class writes a property, although it may not read it. */
-	public static boolean isWritten(BeanDescription description, String name) {
+	private static boolean isWritten(BeanDescription description, String name) {
 		return description.findProperties()
 			.stream()
 			.filter(BeanPropertyDefinition::couldSerialize)
 			.anyMatch((property) -> property.getName().equals(name));
-	}
-
-	/** An attribute of a reader that is notified of each unknown field. */
-	public interface Listener {
-
-		void unknown(DeserializationContext context, Class<?> type, String name);
-
 	}
 
 }

@@ -38,6 +38,7 @@ import io.rpcnet.internal.cbor.UnusualCborException;
 import io.rpcnet.internal.codec.jackson.GetterOnlyCollections;
 import io.rpcnet.internal.codec.jackson.PayloadModule;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
+import io.rpcnet.internal.codec.jackson.support.PrimitiveParameters;
 
 /**
  * Finds the reader that stands in for the deserializer of a class. It expects the fields
@@ -65,7 +66,7 @@ final class ObjectReaderFinder {
 		this.context = context;
 		this.values = new ReaderFinder(payload, context);
 		this.bean = bean;
-		this.instantiator = bean.getValueInstantiator();
+		this.instantiator = PrimitiveParameters.unwrap(bean.getValueInstantiator());
 		this.kotlin = this.instantiator.getClass().getName().equals(KOTLIN_INSTANTIATOR);
 	}
 

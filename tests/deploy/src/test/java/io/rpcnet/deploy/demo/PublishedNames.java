@@ -47,7 +47,7 @@ final class PublishedNames {
 
 	/** These appear with the first retry, loss or failover, which the demo may lack. */
 	private static final Set<String> OCCASIONAL = Set.of("rpc_retries_total", "rpc_fallbacks_total",
-			"rpc_oneway_dropped_total", "rpc_overflow_total", "rpc_field_mismatches_total");
+			"rpc_oneway_dropped_total", "rpc_overflow_total");
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
@@ -82,7 +82,7 @@ final class PublishedNames {
 	}
 
 	void assertTagsAreThoseOfTheManual() throws IOException {
-		assertThat(ROW.matcher(Files.readString(REFERENCE)).results()).hasSize(29)
+		assertThat(ROW.matcher(Files.readString(REFERENCE)).results()).hasSize(28)
 			.filteredOn((row) -> !OCCASIONAL.contains(row.group(1)) || this.meters.contains(row.group(1)))
 			.allSatisfy((row) -> assertThat(tags(row.group(1))).as(row.group(1)).isEqualTo(words(CODE, row.group(2))));
 	}

@@ -169,8 +169,7 @@ class DrillsIT {
 	@Test
 	void fieldWasRenamed() throws Exception {
 		replaceStock(DrillProgram.RenamedField.class);
-		assertOutage("warning FieldMismatch shop.Stock", "shop.Stock.count",
-				"Level lacks 'pieces' and has the unknown field 'units'");
+		assertOutage(ORDERS_FAIL, "orders cannot decode the responses of shop.Stock.count");
 	}
 
 	@Test
