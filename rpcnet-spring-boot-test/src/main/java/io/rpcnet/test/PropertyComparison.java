@@ -59,11 +59,18 @@ record PropertyComparison(PayloadComparison values, Findings findings, PayloadTy
 	private void compareSent(String name, PayloadValue sent, String reader) {
 		PayloadValue read = property(this.now, reader);
 		boolean wasRequired = this.before.requires(name) || ConstraintComparison.rejectsAbsence(sent);
-		if (!wasRequired && ((this.now.requires(reader) && sent.has(Keywords.OMITTED))
+		if (!wasRequired && ((this.now.requires(reader) && mayBeOmitted(sent, read))
 				|| (isOmittedIfEmpty(sent) && ConstraintComparison.rejectsAbsence(read)))) {
 			this.findings.add(place(name) + " is now required", "calls to %s without it fail");
 		}
 		this.values.compare(sent, read, place(name));
+	}
+
+	// A primitive is never null, and a reader cannot require what its own rule omits
+	private static boolean mayBeOmitted(PayloadValue sent, PayloadValue read) {
+		JsonNode rule = sent.schema().path(Keywords.OMITTED);
+		return sent.has(Keywords.OMITTED) && !(sent.isPrimitive()
+				&& (rule.asString("").equals("null") || rule.equals(read.schema().path(Keywords.OMITTED))));
 	}
 
 	private void compareResponse() {

@@ -59,6 +59,7 @@
  * <li>Changes to the code of a custom serializer, deserializer or constraint validator.
  * The check assumes that a deserializer that you add to a request type still reads the
  * old form.</li>
+ * <li>Elements of a Kotlin parameter that may no longer be null.</li>
  * <li>New cross-parameter constraints, constraints on map keys, and newly required
  * permissions.</li>
  * <li>{@code NaN} and infinity, which fail if {@code double} becomes

@@ -68,7 +68,7 @@ class AnnotationChangesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "unchanged", "relaxed", "defaulted", "tree", "subtype" })
+	@ValueSource(strings = { "unchanged", "relaxed", "defaulted", "tree", "subtype", "counted" })
 	void changeIsHarmless(String method) {
 		assertThat(about(method, result.breaking())).isEmpty();
 	}
@@ -122,6 +122,8 @@ class AnnotationChangesTests {
 
 		void stored(Flag flag);
 
+		void counted(Count count);
+
 		List<Id> unchanged(Id id, Month month);
 
 		void relaxed(@Digits(integer = 5, fraction = 2) BigDecimal price, @Past LocalDate day);
@@ -172,6 +174,10 @@ class AnnotationChangesTests {
 
 			public Part next;
 
+		}
+
+		@JsonInclude(JsonInclude.Include.NON_EMPTY)
+		record Count(int pieces) {
 		}
 
 		record Bill(int cents) {
@@ -236,6 +242,8 @@ class AnnotationChangesTests {
 
 		void stored(Flag flag);
 
+		void counted(Count count);
+
 		List<Id> unchanged(Id id, Month month);
 
 		void relaxed(@Digits(integer = 8, fraction = 2) BigDecimal price, @PastOrPresent LocalDate day);
@@ -295,6 +303,10 @@ class AnnotationChangesTests {
 
 			public Part next;
 
+		}
+
+		@JsonInclude(JsonInclude.Include.NON_EMPTY)
+		record Count(@JsonProperty(required = true) int pieces) {
 		}
 
 		record Bill(long amount) {

@@ -78,7 +78,7 @@ public final class ArgumentsCodec {
 	private final boolean mayChange;
 
 	ArgumentsCodec(ContractMethod method, PayloadCodec format) {
-		List<Type> types = method.values().stream().map(Parameter::type).toList();
+		List<Type> types = method.values().stream().map(Parameter::sentType).toList();
 		Class<?> first = types.isEmpty() ? void.class : raw(types.get(0));
 		boolean array = types.size() > 1 || (method.stream() != null && !types.isEmpty());
 		this.route = method.route();
@@ -207,7 +207,8 @@ public final class ArgumentsCodec {
 		}
 		for (int i = count; i < this.values.size(); i++) {
 			Parameter missing = this.values.get(i);
-			set(missing, missing.omissible() ? KotlinDefaults.OMITTED : Defaults.of(raw(missing.type())), arguments);
+			set(missing, missing.omissible() ? KotlinDefaults.OMITTED : Defaults.of(raw(missing.sentType())),
+					arguments);
 		}
 	}
 
@@ -290,6 +291,10 @@ public final class ArgumentsCodec {
 		if (value == null && parameter.required()) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
 					"The parameter %s must not be null or missing.".formatted(display(parameter)));
+		}
+		if (parameter.elements() != null && !parameter.elements().accepts(value)) {
+			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
+					"The parameter %s must not contain null.".formatted(display(parameter)));
 		}
 		arguments[parameter.position()] = value;
 	}

@@ -9,6 +9,7 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.exc.StreamConstraintsException;
 import tools.jackson.databind.exc.InvalidDefinitionException;
 import tools.jackson.databind.exc.InvalidFormatException;
+import tools.jackson.databind.exc.InvalidNullException;
 import tools.jackson.databind.exc.InvalidTypeIdException;
 import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.exc.ValueInstantiationException;
@@ -89,6 +90,12 @@ record JacksonFailures(String mimeType, String type) {
 	private static String reason(RuntimeException cause) {
 		if (cause instanceof RejectedValueException rejected) {
 			return ": " + rejected.getOriginalMessage();
+		}
+		if (cause instanceof InvalidNullException value && value.getPropertyName() != null) {
+			String name = value.getPropertyName().getSimpleName();
+			boolean element = !value.getPath().isEmpty()
+					&& !name.equals(step(value.getPath().get(value.getPath().size() - 1)));
+			return (element ? ": '%s' contains null" : ": '%s' is missing or null").formatted(name);
 		}
 		if (cause instanceof InvalidTypeIdException) {
 			return ": its type name is missing or unknown";

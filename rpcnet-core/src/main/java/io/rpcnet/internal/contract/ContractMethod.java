@@ -107,13 +107,20 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * @param required whether the contract declares it as never null
 	 * @param omissible whether it may have a default value in Kotlin, which applies if
 	 * the caller sends no argument for it
+	 * @param elements which of its elements Kotlin declares as never null, or null
 	 */
-	public record Parameter(int position, Type type, @Nullable String name, boolean required, boolean omissible) {
+	public record Parameter(int position, Type type, @Nullable String name, boolean required, boolean omissible,
+			@Nullable KotlinElements elements) {
+
+		/** Return the type for a codec, which would hide null in a primitive. */
+		public Type sentType() {
+			return this.required ? nullable().type : this.type;
+		}
 
 		private Parameter nullable() {
 			return new Parameter(this.position,
 					(this.type instanceof Class<?> raw) ? ClassUtils.resolvePrimitiveIfNecessary(raw) : this.type,
-					this.name, false, this.omissible);
+					this.name, false, this.omissible, this.elements);
 		}
 
 	}

@@ -158,7 +158,7 @@ final class SignatureReader {
 		// present if a parameter of Kotlin is required
 		boolean omissible = this.hasDefaults && (!required || MethodParameter.forParameter(declared).isOptional());
 		this.values.add(new Parameter(position, concrete(parameter, "parameter " + position), name(position), required,
-				omissible));
+				omissible, hasKotlinTypes() ? KotlinElements.of(this.method, position) : null));
 	}
 
 	// A module of contracts is often compiled without -parameters,
@@ -173,8 +173,13 @@ final class SignatureReader {
 	}
 
 	private boolean isRequired(java.lang.reflect.Parameter parameter) {
-		return !parameter.getType().isPrimitive() && Contract.showsNullness(this.method.getDeclaringClass())
-				&& Nullness.forParameter(parameter) == Nullness.NON_NULL;
+		return parameter.getType().isPrimitive() ? hasKotlinTypes()
+				: Contract.showsNullness(this.method.getDeclaringClass())
+						&& Nullness.forParameter(parameter) == Nullness.NON_NULL;
+	}
+
+	private boolean hasKotlinTypes() {
+		return KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(this.method.getDeclaringClass());
 	}
 
 	private Result result(ResolvableType returned) {

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
 import org.springframework.core.Nullness;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -13,6 +14,7 @@ import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.codec.jackson.ProtobufTypes;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
+import io.rpcnet.internal.contract.KotlinElements;
 import io.rpcnet.internal.contract.ValidatedMethod;
 
 /**
@@ -54,6 +56,13 @@ record MethodSchemas(SchemaWriter writer, ContractMethod method, @Nullable Valid
 		UseSite site = site(value.position());
 		boolean alone = this.method.values().size() == 1 && this.method.stream() == null;
 		ObjectNode schema = alone ? payload(value.type(), site) : value(value.type(), site);
+		JsonNode content = schema;
+		for (KotlinElements elements = value.elements(); elements != null; elements = elements.nested()) {
+			content = content.has("items") ? content.get("items") : content.path("additionalProperties");
+			if (elements.nonNull() && content instanceof ObjectNode element) {
+				Nullability.forbid(element);
+			}
+		}
 		if (value.name() != null) {
 			schema.put("name", value.name());
 		}

@@ -12,6 +12,8 @@ import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.node.ObjectNode;
 
+import io.rpcnet.internal.codec.jackson.support.PrimitiveParameters;
+
 /**
  * Adds what the deserializer accepts to the schema of a property.
  *
@@ -25,7 +27,8 @@ record SetterSchema(AcceptedProperties accepted, SettableBeanProperty setter, Ob
 	 * Return whether the property must be sent. Jackson checks this only for creators.
 	 */
 	boolean isRequired() {
-		return this.setter.isCreatorProperty() && this.setter.isRequired();
+		return this.setter.isCreatorProperty()
+				&& (this.setter.isRequired() || PrimitiveParameters.isRequired(this.setter));
 	}
 
 	/**

@@ -49,6 +49,8 @@ class DefaultArgumentsTests {
 	fun requiredParameterWithoutADefaultValueFailsTheCall() {
 		assertThatExceptionOfType(RpcException::class.java).isThrownBy { earlier.save("tea", 2) }
 			.withMessageContaining("must not be null or missing")
+		assertThatExceptionOfType(RpcException::class.java).isThrownBy { earlier.skip("tea") }
+			.withMessageContaining("'pages' must not be null or missing")
 	}
 
 	@Test
@@ -89,6 +91,8 @@ class DefaultArgumentsTests {
 
 		fun save(text: String, page: Int = 1, owner: String): String
 
+		fun skip(text: String, pages: Int): Int
+
 	}
 
 	@RpcContract(name = "test.Search")
@@ -99,6 +103,8 @@ class DefaultArgumentsTests {
 		suspend fun count(text: String, page: Int): Int
 
 		fun save(text: String, page: Int): String
+
+		fun skip(text: String): Int
 
 	}
 
@@ -116,6 +122,8 @@ class DefaultArgumentsTests {
 			"$limit by $order from $offset, $note"
 
 		override suspend fun count(context: RpcContext?, text: String, page: Int, limit: Int) = limit
+
+		override fun skip(text: String, pages: Int) = pages
 
 		override fun save(text: String, page: Int, owner: String) = owner
 

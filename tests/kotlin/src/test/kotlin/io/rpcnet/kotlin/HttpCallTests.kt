@@ -59,6 +59,24 @@ class HttpCallTests {
 	fun omittedNonNullArgumentIsBadRequest() {
 		assertThat(post("find", "{}").statusCode()).isEqualTo(400)
 		assertThat(post("count", "{}").statusCode()).isEqualTo(400)
+		assertThat(post("numbers", "{}").body()).contains("'to' must not be null or missing")
+		assertThat(post("find", """{"text":"tea","limit":null}""").body()).contains("'limit' must not be null")
+	}
+
+	@Test
+	fun nonNullPropertyWithoutDefaultValueIsRequired() {
+		fun price(json: String) = post("price", """{"price":$json}""").body()
+		assertThat(price("""{"article":"tea","cents":0}""")).isEqualTo("19")
+		assertThat(price("""{"article":"tea"}""")).contains("400", "'cents' is missing or null")
+		assertThat(price("""{"cents":1}""")).contains("400", "'article' is missing or null")
+		assertThat(price("""{"article":"tea","cents":1,"tax":null}""")).contains("400", "'tax' is missing or null")
+	}
+
+	@Test
+	fun elementsMayBeNullOnlyIfDeclared() {
+		assertThat(post("sum", """{"sizes":[1],"notes":{"a":[null]}}""").body()).isEqualTo("1")
+		assertThat(post("sum", """{"sizes":[1,null],"notes":{}}""").body()).contains("'sizes' must not contain null")
+		assertThat(post("sum", """{"sizes":[],"notes":{"a":null}}""").body()).contains("'notes' must not contain null")
 	}
 
 	@Test
@@ -100,6 +118,8 @@ class HttpCallTests {
 	@JvmInline
 	value class Sku(val value: String)
 
+	data class Price(val article: String, val cents: Int, val tax: Int = 19)
+
 	data class Receipt(val sku: Sku, val others: List<Sku>)
 
 	sealed interface Payment {
@@ -123,6 +143,10 @@ class HttpCallTests {
 
 		fun sell(payment: Payment): Receipt
 
+		fun price(price: Price): Int
+
+		suspend fun sum(sizes: List<Int>, notes: Map<String, Array<String?>>): Int
+
 	}
 
 	@RpcService
@@ -133,6 +157,10 @@ class HttpCallTests {
 		override suspend fun count(text: String) = text.length.also { yield() }
 
 		override suspend fun clear() = yield()
+
+		override fun price(price: Price) = price.tax
+
+		override suspend fun sum(sizes: List<Int>, notes: Map<String, Array<String?>>) = sizes.sum()
 
 		override fun numbers(to: Int) = (1..to).asFlow()
 

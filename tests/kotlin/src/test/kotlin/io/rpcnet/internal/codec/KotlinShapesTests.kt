@@ -1,5 +1,6 @@
 package io.rpcnet.internal.codec
 
+import com.fasterxml.jackson.annotation.JsonInclude
 import io.netty.buffer.ByteBufUtil
 import io.netty.buffer.Unpooled
 import io.rpcnet.RpcException
@@ -30,7 +31,7 @@ class KotlinShapesTests {
 	@Test
 	fun nullsDefaultsAndDamageHaveTheSameResultAsWithJackson() {
 		val random = Random(1)
-		for (value in listOf(order, order.copy(state = Open), Special(Id(1), 2u, Hidden.of("a")))) {
+		for (value in listOf(order, order.copy(state = Open), Paid(1), Sparse(1), Special(Id(1), 2u, Hidden.of("a")))) {
 			val codec = cbor.value(value.javaClass) as CborValueCodec
 			val bytes = ByteBufUtil.getBytes(codec.encode(value))
 			assertThat(bytes).isEqualTo(ByteBufUtil.getBytes(codec.jackson().encode(value)))
@@ -45,6 +46,17 @@ class KotlinShapesTests {
 		}
 	}
 
+	@Test
+	fun primitiveIsRequiredUnlessItHasADefaultValueOrIsOmittedIfZero() {
+		fun read(type: Class<*>, vararg fields: Pair<String, Any?>) =
+			outcome(cbor.value(type), ByteBufUtil.getBytes(cbor.value(Any::class.java).encode(mapOf(*fields))))
+		assertThat(read(Stock::class.java, "count" to 0, "open" to false, "added" to 1)).isEqualTo(Stock(0, false))
+		assertThat(read(Stock::class.java, "count" to 0)).asString().contains("'open' is missing or null")
+		assertThat(read(Stock::class.java, "count" to null, "open" to true)).asString().contains("'count' is missing")
+		assertThat(read(Order::class.java, "lines" to listOf(null))).asString().contains("'lines' contains null")
+		assertThat(read(Sparse::class.java)).isEqualTo(Sparse(0))
+	}
+
 	private fun outcome(codec: ValueCodec, bytes: ByteArray): Any? = try {
 		codec.decode(Unpooled.wrappedBuffer(bytes))
 	} catch (ex: RpcException) {
@@ -52,6 +64,11 @@ class KotlinShapesTests {
 	}
 
 	data class Order(val id: Long = 7, val note: String? = "none", val lines: List<Line>, val state: State)
+
+	data class Stock(val count: Int, val open: Boolean, val shelf: Int = 7)
+
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
+	data class Sparse(val count: Int)
 
 	data class Line(val product: String, val price: BigDecimal)
 

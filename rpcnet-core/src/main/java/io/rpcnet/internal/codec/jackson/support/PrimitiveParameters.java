@@ -24,17 +24,22 @@ import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.deser.BeanDeserializerBuilder;
+import tools.jackson.databind.deser.NullValueProvider;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.PropertyValueBuffer;
+import tools.jackson.databind.exc.InvalidNullException;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
+import tools.jackson.databind.util.AccessPattern;
+import tools.jackson.databind.util.ClassUtil;
 import tools.jackson.databind.util.IgnorePropertiesUtil;
 
 /**
  * Finds the primitive constructor parameters that a payload lacks, which Jackson sets to
- * zero or false. Parameters that a sender may omit do not count.
+ * zero or false. Parameters that a sender may omit do not count. In a Kotlin class, a
+ * missing parameter is rejected at once, and so is null.
  */
 public final class PrimitiveParameters extends ValueDeserializerModifier {
 
@@ -47,10 +52,16 @@ public final class PrimitiveParameters extends ValueDeserializerModifier {
 		List<SettableBeanProperty> expected = new ArrayList<>();
 		for (BeanPropertyDefinition property : type.findProperties()) {
 			SettableBeanProperty parameter = builder.findProperty(property.getFullName());
-			if (parameter != null && parameter.isCreatorProperty() && parameter.getType().isPrimitive()) {
-				if (isAlwaysSent(property, type, config) && parameter.getInjectionDefinition() == null
-						&& !hasDefaultValue(parameter)) {
+			if (parameter != null && parameter.getType().isPrimitive()) {
+				boolean sent = parameter.isCreatorProperty() && isAlwaysSent(property, type, config)
+						&& parameter.getInjectionDefinition() == null && !hasDefaultValue(parameter);
+				if (sent) {
 					expected.add(parameter);
+				}
+				// Only kotlin-reflect reports which parameters have a default value
+				if (KotlinDetector.isKotlinReflectPresent() && KotlinDetector.isKotlinType(type.getBeanClass())
+						&& parameter.getMetadata().getValueNulls() == null) {
+					builder.addOrReplaceProperty(parameter.withNullProvider(new NonNull(parameter, sent)), true);
 				}
 			}
 		}
@@ -96,6 +107,11 @@ public final class PrimitiveParameters extends ValueDeserializerModifier {
 				&& primary.getParameterCount() == creator.getParameterCount() + 1;
 		return MethodParameter.forExecutable((primary != null && twin) ? primary : creator, parameter.getCreatorIndex())
 			.isOptional();
+	}
+
+	/** Return whether a property is a primitive of Kotlin that a payload must have. */
+	public static boolean isRequired(SettableBeanProperty property) {
+		return property.getNullValueProvider() instanceof NonNull nulls && nulls.required();
 	}
 
 	/** Return the instantiator that creates the objects for another one. */
@@ -164,6 +180,26 @@ public final class PrimitiveParameters extends ValueDeserializerModifier {
 						complete ? null : new Incomplete(this.expected, this.written, received));
 			}
 			return created;
+		}
+
+	}
+
+	private record NonNull(SettableBeanProperty parameter, boolean required) implements NullValueProvider {
+
+		@Override
+		public Object getNullValue(DeserializationContext context) {
+			throw InvalidNullException.from(context, this.parameter.getFullName(), this.parameter.getType());
+		}
+
+		@Override
+		public Object getAbsentValue(DeserializationContext context) {
+			return this.required ? getNullValue(context)
+					: ClassUtil.defaultValue(this.parameter.getType().getRawClass());
+		}
+
+		@Override
+		public AccessPattern getNullAccessPattern() {
+			return AccessPattern.DYNAMIC;
 		}
 
 	}

@@ -1,0 +1,81 @@
+package io.rpcnet.internal.contract;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.RandomAccess;
+
+import kotlin.jvm.JvmClassMappingKt;
+import kotlin.reflect.KClass;
+import kotlin.reflect.KFunction;
+import kotlin.reflect.KParameter;
+import kotlin.reflect.KType;
+import kotlin.reflect.jvm.ReflectJvmMapping;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What Kotlin declares about the elements of a collection or an array, or about the
+ * values of a map.
+ *
+ * @param nonNull whether their type forbids null
+ * @param nested the same for their own elements, or null if they have none
+ */
+public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
+
+	/**
+	 * Describe a parameter, or return null if it has no elements. Needs kotlin-reflect.
+	 */
+	static @Nullable KotlinElements of(Method method, int position) {
+		KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
+		if (function == null) {
+			return null;
+		}
+		List<KParameter> parameters = function.getParameters()
+			.stream()
+			.filter((each) -> each.getKind() != KParameter.Kind.INSTANCE)
+			.toList();
+		return of(parameters.get(position).getType());
+	}
+
+	private static @Nullable KotlinElements of(KType type) {
+		if (!(type.getClassifier() instanceof KClass<?> kotlin) || type.getArguments().isEmpty()) {
+			return null;
+		}
+		Class<?> raw = JvmClassMappingKt.getJavaClass(kotlin);
+		// The type arguments of an application's class may have another meaning
+		boolean container = raw.isArray() || (raw.getName().startsWith("java.")
+				&& (Iterable.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw)));
+		KType element = type.getArguments().get(type.getArguments().size() - 1).getType();
+		return (container && element != null) ? new KotlinElements(
+				!element.isMarkedNullable() && element.getClassifier() instanceof KClass, of(element)) : null;
+	}
+
+	/** Return whether a container has null only where its type allows that. */
+	public boolean accepts(@Nullable Object container) {
+		if (container instanceof List<?> list && container instanceof RandomAccess) {
+			for (int i = 0; i < list.size(); i++) {
+				if (!acceptsElement(list.get(i))) {
+					return false;
+				}
+			}
+			return true;
+		}
+		Object elements = (container instanceof Map<?, ?> map) ? map.values()
+				: (container instanceof Object[] array) ? Arrays.asList(array) : container;
+		if (elements instanceof Collection<?> all) {
+			for (Object element : all) {
+				if (!acceptsElement(element)) {
+					return false;
+				}
+			}
+		}
+		return true;
+	}
+
+	private boolean acceptsElement(@Nullable Object element) {
+		return (element != null) ? this.nested == null || this.nested.accepts(element) : !this.nonNull;
+	}
+
+}
