@@ -15,6 +15,7 @@ import io.rpcnet.internal.check.StartupCheckRunner;
 import io.rpcnet.internal.check.migration.HttpClientReview;
 import io.rpcnet.internal.check.migration.MigrationChecks;
 import io.rpcnet.internal.check.payload.PayloadChecks;
+import io.rpcnet.internal.check.payload.SkippedConstructors;
 import io.rpcnet.internal.check.service.ChildContextServices;
 import io.rpcnet.internal.check.service.ServiceChecks;
 import io.rpcnet.internal.codec.PayloadListener;
@@ -49,7 +50,7 @@ public final class StartupCheckAutoConfiguration
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.runner.run(List.of(new ServiceChecks(), new MigrationChecks()));
+		this.runner.run(List.of(new ServiceChecks(), new MigrationChecks(), new SkippedConstructors()));
 	}
 
 	// A child context may have no auto-configuration, and so no runner

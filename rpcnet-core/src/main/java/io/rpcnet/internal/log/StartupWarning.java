@@ -326,6 +326,15 @@ public enum StartupWarning {
 	SHUTDOWN_TIMEOUT,
 
 	/**
+	 * Error: a parameter of an exported controller, or of a contract under {@code /rpc},
+	 * has a constructor that does more than set fields, and that runs only for
+	 * controllers.
+	 * <p>
+	 * Fix: Annotate the constructor that must run with {@code @JsonCreator}.
+	 */
+	SKIPPED_CONSTRUCTOR,
+
+	/**
 	 * A contract declares an exception that is not a business error, so callers never
 	 * receive it.
 	 * <p>

@@ -12,11 +12,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
 import org.springframework.asm.Handle;
+import org.springframework.asm.Label;
 import org.springframework.asm.MethodVisitor;
 import org.springframework.asm.Opcodes;
 import org.springframework.asm.SpringAsmInfo;
@@ -60,6 +62,9 @@ final class FieldUse extends MethodVisitor {
 	/** The sets to which the next assigned field belongs. */
 	private final List<Set<String>> origins = new ArrayList<>();
 
+	/** Everything but assignments, local variables and calls within the class. */
+	private final Set<Object> steps = new HashSet<>();
+
 	private boolean callsOthers;
 
 	private boolean unknown;
@@ -88,6 +93,19 @@ final class FieldUse extends MethodVisitor {
 
 	static FieldUse of(Class<?> type, @Nullable Member member) {
 		return of(type, Collections.singleton(member));
+	}
+
+	/**
+	 * Return whether a constructor does more than another one, apart from storing its
+	 * parameters in the fields of their names.
+	 */
+	static boolean doesMore(Constructor<?> constructor, Member other) {
+		FieldUse use = of(constructor.getDeclaringClass(), constructor);
+		FieldUse base = of(constructor.getDeclaringClass(), other);
+		Stream.of(constructor.getParameters()).forEach((parameter) -> use.written.remove(parameter.getName()));
+		use.derived.retainAll(use.written);
+		return use.unknown || !use.read.isEmpty() || !use.derived.isEmpty() || !base.written.containsAll(use.written)
+				|| !base.steps.containsAll(use.steps);
 	}
 
 	/**
@@ -171,6 +189,24 @@ final class FieldUse extends MethodVisitor {
 			this.read.add(name);
 			this.origins.add(this.derived);
 		}
+		else {
+			this.steps.add(owner + name);
+		}
+	}
+
+	@Override
+	public void visitInsn(int opcode) {
+		this.steps.add(opcode);
+	}
+
+	@Override
+	public void visitJumpInsn(int opcode, Label target) {
+		this.steps.add(opcode);
+	}
+
+	@Override
+	public void visitLdcInsn(Object constant) {
+		this.steps.add(List.of(constant));
 	}
 
 	@Override
@@ -189,6 +225,7 @@ final class FieldUse extends MethodVisitor {
 
 	@Override
 	public void visitIntInsn(int opcode, int operand) {
+		this.steps.add(List.of(operand));
 		if (opcode == Opcodes.NEWARRAY) {
 			this.origins.add(this.created);
 		}
@@ -201,11 +238,15 @@ final class FieldUse extends MethodVisitor {
 			this.origins.add(this.generated);
 		}
 		this.callsOthers |= !isOwn(owner) && !(name.equals(CONSTRUCTOR) && descriptor.equals("()V"));
+		if (!isOwn(owner)) {
+			this.steps.add(owner + name + descriptor);
+		}
 		follow(owner, name + descriptor);
 	}
 
 	@Override
 	public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+		this.steps.add(name + descriptor);
 		for (Object argument : arguments) {
 			if (argument instanceof Handle lambda) {
 				follow(lambda.getOwner(), lambda.getName() + lambda.getDesc());

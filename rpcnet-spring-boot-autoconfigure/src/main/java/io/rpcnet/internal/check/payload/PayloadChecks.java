@@ -48,6 +48,8 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 
 	private final Queue<Payload> waiting = new ConcurrentLinkedQueue<>();
 
+	private final Queue<Payload> arguments = new ConcurrentLinkedQueue<>();
+
 	private final AtomicBoolean inspecting = new AtomicBoolean();
 
 	private final List<Payload> inspected = new ArrayList<>();
@@ -78,6 +80,9 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 
 	@Override
 	public void declared(Payload payload) {
+		if (!payload.client() && !payload.sent() && !payload.plain()) {
+			this.arguments.add(payload);
+		}
 		boolean slow = needsJackson(payload);
 		this.waiting.add(payload);
 		if (this.started) {
@@ -102,6 +107,11 @@ public final class PayloadChecks implements StartupCheck, PayloadListener {
 	public List<String> requiredBeans() {
 		return List.of(JacksonModule.class.getName(), JsonMapper.class.getName(), ConverterMappers.WEBFLUX,
 				ConverterMappers.MVC);
+	}
+
+	/** Return the payloads that services read, unless they contain only plain records. */
+	List<Payload> arguments() {
+		return List.copyOf(this.arguments);
 	}
 
 	private void checkLate() {
