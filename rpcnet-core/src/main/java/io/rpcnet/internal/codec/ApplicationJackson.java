@@ -64,7 +64,6 @@ public final class ApplicationJackson {
 		this.listener = listener;
 		this.httpMappers = httpMappers;
 		this.modules = modules;
-
 		if (appliesViews()) {
 			List<JacksonModule> added = moduleBeans();
 			ObjectMapper http = httpMapper();

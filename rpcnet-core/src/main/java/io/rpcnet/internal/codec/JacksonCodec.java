@@ -40,7 +40,6 @@ abstract class JacksonCodec implements ValueCodec {
 		this.types = types;
 		this.readsFiles = readsFiles;
 		this.failures = new JacksonFailures(format.mimeType(), displayName);
-
 	}
 
 	@Override
@@ -76,7 +75,6 @@ abstract class JacksonCodec implements ValueCodec {
 		catch (RuntimeException ex) {
 			throw this.failures.unreadable(this, (ex instanceof JacksonException known) ? named(known) : ex);
 		}
-
 	}
 
 	abstract @Nullable Object read(JsonParser parser);
