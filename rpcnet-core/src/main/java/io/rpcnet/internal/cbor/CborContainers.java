@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CborContainers {
 
-	// Jackson writes longer keys in chunks, and rejects much longer ones
+	// Jackson rejects much longer keys
 	static final int LONGEST_KEY = 1000;
 
 	// The announced length may be false, so a longer list grows as its elements are read

@@ -19,6 +19,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.RejectedValueException;
+import io.rpcnet.internal.codec.stream.CborTags;
 import io.rpcnet.internal.log.Causes;
 
 /**
@@ -96,6 +97,9 @@ record JacksonFailures(String mimeType, String type) {
 			boolean element = !value.getPath().isEmpty()
 					&& !name.equals(step(value.getPath().get(value.getPath().size() - 1)));
 			return (element ? ": '%s' contains null" : ": '%s' is missing or null").formatted(name);
+		}
+		if (cause instanceof CborTags.UnsupportedTagException tag) {
+			return ": " + tag.getOriginalMessage();
 		}
 		if (cause instanceof InvalidTypeIdException) {
 			return ": its type name is missing or unknown";

@@ -44,7 +44,7 @@ public record JacksonPayloadCodec(JacksonFormat format, TypeInspector inspector,
 	 * @param modules the modules on the classpath
 	 */
 	static JacksonPayloadCodec cbor(List<JacksonModule> modules, ApplicationJackson application) {
-		return of(PayloadCodecs.CBOR, JacksonMappers.cbor(modules), modules, application, CborTags::requireFew);
+		return of(PayloadCodecs.CBOR, JacksonMappers.cbor(modules), modules, application, CborTags::check);
 	}
 
 	/**

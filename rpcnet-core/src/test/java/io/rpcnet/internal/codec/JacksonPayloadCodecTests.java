@@ -137,7 +137,7 @@ class JacksonPayloadCodecTests {
 	@Test
 	void tagsOfCborAreFew() {
 		byte[] tags = new byte[16 * 1024 * 1024];
-		Arrays.fill(tags, (byte) 0xC6);
+		Arrays.fill(tags, (byte) 0xD5);
 		assertNestingIsRefused(Format.CBOR, tags);
 		tags[0] = (byte) 0x81;
 		assertNestingIsRefused(Format.CBOR, tags);

@@ -32,6 +32,7 @@ import tools.jackson.databind.type.ResolvedRecursiveType;
 
 import io.rpcnet.internal.codec.jackson.support.DeclaredType;
 import io.rpcnet.internal.codec.jackson.support.WrappingSerializer;
+import io.rpcnet.internal.codec.stream.CborTags;
 import io.rpcnet.internal.shaded.cbor.CBORGenerator;
 import io.rpcnet.internal.shaded.cbor.CBORParser;
 
@@ -40,11 +41,6 @@ import io.rpcnet.internal.shaded.cbor.CBORParser;
  * comparator. The receiver sorts unmarked content in its natural order.
  */
 public final class ComparatorMarks extends ValueSerializerModifier {
-
-	/**
-	 * "RPC" in ASCII. Jackson ignores tags that it does not support.
-	 */
-	static final int TAG = 0x525043;
 
 	private static final long serialVersionUID = 1L;
 
@@ -80,14 +76,14 @@ public final class ComparatorMarks extends ValueSerializerModifier {
 		if (parser instanceof JsonParserDelegate outer) {
 			return isMarked(outer.delegate());
 		}
-		return parser instanceof CBORParser cbor && cbor.getCurrentTags().contains(TAG);
+		return parser instanceof CBORParser cbor && cbor.getCurrentTags().contains(CborTags.COMPARATOR);
 	}
 
 	private static void mark(Object value, JsonGenerator generator, SerializationContext context,
 			@Nullable BeanProperty property) {
 		JavaType declared = hasOwnOrder(value) ? DeclaredType.of(context, property) : null;
 		if (generator instanceof CBORGenerator cbor && declared != null && declaresSorted(declared, value)) {
-			cbor.writeTag(TAG);
+			cbor.writeTag(CborTags.COMPARATOR);
 		}
 	}
 

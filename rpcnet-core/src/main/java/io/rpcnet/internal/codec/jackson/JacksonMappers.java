@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import com.fasterxml.jackson.annotation.JsonFormat;
 import org.springframework.util.ClassUtils;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.TSFBuilder;
@@ -13,6 +14,7 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.cfg.CoercionAction;
 import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.ConstructorDetector;
@@ -23,6 +25,7 @@ import tools.jackson.databind.cfg.MutableCoercionConfig;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import tools.jackson.databind.module.SimpleModule;
+import tools.jackson.databind.ser.std.StdScalarSerializer;
 import tools.jackson.databind.type.LogicalType;
 
 import io.rpcnet.internal.codec.stream.BoundedNamesJsonFactory;
@@ -56,7 +59,7 @@ public final class JacksonMappers {
 		builder.withConfigOverride(UUID.class,
 				(uuid) -> uuid.setFormat(JsonFormat.Value.forShape(JsonFormat.Shape.STRING)));
 		PayloadModule payloads = new PayloadModule();
-		payloads.addSerializer(new LongTextSerializer());
+		payloads.addSerializer(new TextSerializer());
 		payloads.addSerializer(Long.class, new UntypedLongSerializer());
 		return configured(builder, modules, payloads).build();
 	}
@@ -114,6 +117,22 @@ public final class JacksonMappers {
 			// A time keeps the offset and the zone that it was sent with
 			.disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE, DateTimeFeature.NORMALIZE_DESERIALIZED_ZONE_ID)
 			.enable(DateTimeFeature.WRITE_DATES_WITH_ZONE_ID);
+	}
+
+	/**
+	 * With its own one, Jackson uses special serializers for lists, which have no shape.
+	 */
+	private static final class TextSerializer extends StdScalarSerializer<String> {
+
+		private TextSerializer() {
+			super(String.class);
+		}
+
+		@Override
+		public void serialize(String value, JsonGenerator generator, SerializationContext context) {
+			generator.writeString(value);
+		}
+
 	}
 
 }

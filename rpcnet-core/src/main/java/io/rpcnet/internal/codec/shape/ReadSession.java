@@ -73,7 +73,7 @@ final class ReadSession implements AutoCloseable {
 	private void begin(int name, @Nullable Object owner) {
 		int start = this.in.position();
 		if (!this.checked && !this.in.trySkip()) {
-			CborTags.requireFew(this.in.data());
+			CborTags.check(this.in.data());
 			this.checked = true;
 		}
 		this.parser.beginPart(start - name, this.in.depth(), name > 0, owner);

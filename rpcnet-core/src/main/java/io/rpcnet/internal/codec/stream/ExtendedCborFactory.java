@@ -14,7 +14,8 @@ import io.rpcnet.internal.shaded.cbor.CBORFactoryBuilder;
 import io.rpcnet.internal.shaded.cbor.CBORParser;
 
 /**
- * Creates an {@link ExtendedCborGenerator}, and for streams a {@link LongTextCborParser}.
+ * Creates an {@link ExtendedCborGenerator}, and an {@link ExtendedCborParser}, which for
+ * streams is a {@link LongTextCborParser}.
  */
 public final class ExtendedCborFactory extends CBORFactory {
 
@@ -26,6 +27,15 @@ public final class ExtendedCborFactory extends CBORFactory {
 	protected JsonGenerator _createGenerator(ObjectWriteContext context, IOContext io, OutputStream out) {
 		return new ExtendedCborGenerator(context, io, context.getStreamWriteFeatures(this._streamWriteFeatures),
 				context.getFormatWriteFeatures(this._formatWriteFeatures), out);
+	}
+
+	@Override
+	protected CBORParser _createParser(ObjectReadContext context, IOContext io, byte[] data, int offset, int length) {
+		this._streamReadConstraints.validateDocumentLength(length);
+		return new ExtendedCborParser(context, io, context.getStreamReadFeatures(this._streamReadFeatures),
+				context.getFormatReadFeatures(this._formatReadFeatures),
+				this._byteSymbolCanonicalizer.makeChildOrPlaceholder(this._factoryFeatures), null, data, offset,
+				offset + length);
 	}
 
 	@Override

@@ -14,15 +14,13 @@ import tools.jackson.core.ObjectReadContext;
 import tools.jackson.core.io.IOContext;
 import tools.jackson.core.sym.ByteQuadsCanonicalizer;
 
-import io.rpcnet.internal.shaded.cbor.CBORParser;
-
 /**
  * Reads a large payload, and needs only one copy of a long string to create it. Jackson
  * needs three, because it collects characters of two bytes, and then fills a builder.
  *
  * @see "RFC 8949, sections 3 and 3.2.3"
  */
-public class LongTextCborParser extends CBORParser {
+public class LongTextCborParser extends ExtendedCborParser {
 
 	private static final int EMPTY_TEXT = 0x60;
 
@@ -45,7 +43,7 @@ public class LongTextCborParser extends CBORParser {
 
 	LongTextCborParser(ObjectReadContext context, IOContext io, int features, int cborFeatures,
 			ByteQuadsCanonicalizer names, InputStream in) {
-		super(context, io, features, cborFeatures, names, in, io.allocReadIOBuffer(), 0, 0, true);
+		super(context, io, features, cborFeatures, names, in, io.allocReadIOBuffer(), 0, 0);
 	}
 
 	/** Return whether the current token is an unread string that this class decodes. */

@@ -36,6 +36,7 @@ import org.springframework.core.ResolvableType;
 import tools.jackson.databind.annotation.JsonDeserialize;
 
 import io.rpcnet.internal.codec.Format;
+import io.rpcnet.internal.codec.stream.CborTags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -124,7 +125,7 @@ class OrderedCollectionsTests {
 	@CsvSource({ "'[1, 3]', '[0, 1, 2, 3]'", "'[3, 1]', '[3, 2, 1, 0]'", "'[3, 1, 4]', '[3, 1, 4, 0, 2]'" })
 	@SuppressWarnings("unchecked")
 	void markedSetAcceptsMoreElements(String json, String expected) {
-		ByteBuf tag = Unpooled.buffer().writeByte(0xDA).writeInt(ComparatorMarks.TAG);
+		ByteBuf tag = Unpooled.buffer().writeByte(0xDA).writeInt(CborTags.COMPARATOR);
 		SortedSet<Integer> set = (SortedSet<Integer>) Format.CBOR.value(type(SortedSet.class, Integer.class))
 			.decode(tag.writeBytes(Format.CBOR.parse(json)));
 		set.addAll(List.of(2, 0, 1));

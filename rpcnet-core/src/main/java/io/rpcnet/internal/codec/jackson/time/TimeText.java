@@ -18,7 +18,8 @@ import tools.jackson.databind.util.StdDateFormat;
  *
  * @param nanos the fraction of the second
  * @param offset the offset from UTC in milliseconds, zero if the text has none
- * @param isInstant whether the text ends with {@code Z}
+ * @param isInstant whether the text ends with {@code Z} or {@code -00:00}, and so has no
+ * local offset
  */
 record TimeText(int nanos, int offset, boolean isInstant) {
 
@@ -41,7 +42,8 @@ record TimeText(int nanos, int offset, boolean isInstant) {
 		String fraction = parts.group(1);
 		String offset = parts.group(2);
 		return new TimeText((fraction != null) ? Integer.parseInt(fraction + "0".repeat(9 - fraction.length())) : 0,
-				(offset != null) ? ZoneOffset.of(offset).getTotalSeconds() * 1000 : 0, "Z".equals(offset));
+				(offset != null) ? ZoneOffset.of(offset).getTotalSeconds() * 1000 : 0,
+				"Z".equals(offset) || "-00:00".equals(offset));
 	}
 
 	/**
