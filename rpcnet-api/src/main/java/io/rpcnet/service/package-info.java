@@ -60,6 +60,10 @@
  * {@code uint32} and {@code uint64}.</li>
  * <li>{@code x-protobuf-number}, {@code x-protobuf-oneof}: the number of a field, and the
  * name of its {@code oneof}.</li>
+ * <li>{@code x-protobuf-presence}, {@code x-protobuf-default}: whether a scalar field
+ * shows that it is absent, and its default as text unless that is zero or empty. The
+ * default of an enum is its number.</li>
+ * <li>{@code x-protobuf-closed}: the field cannot hold an unknown enum constant.</li>
  * <li>{@code x-protobuf-constants}, {@code x-protobuf-reserved}: the numbers of an enum's
  * constants, and the first and last number of each reserved range.</li>
  * <li>{@code propertyNames}: the keys of a map, unless they can be any string.</li>

@@ -93,7 +93,7 @@ final class ProtobufComparison {
 			else if (member.required()) {
 				this.findings.add(member + " was removed, but is required", "calls to %s may fail");
 			}
-			else if (isReserved(member.number(), now)) {
+			else if (reservation(member.number(), now).isPresent()) {
 				this.findings.warn(member + " was removed", "callers of %s that still use it lose its value");
 			}
 			else {
@@ -104,10 +104,29 @@ final class ProtobufComparison {
 		current.stream()
 			.filter((member) -> find(known, (other) -> other.name().equals(member.name())).isEmpty())
 			.forEach((added) -> checkAdded(added, before));
+		for (JsonNode range : before.schema().path(Keywords.PROTOBUF_RESERVED)) {
+			long free = firstFree(range.path(0).asInt(0), now, current);
+			if (free <= range.path(1).asInt(0)) {
+				this.findings.add("'%s' no longer has 'reserved %d;'".formatted(type, free),
+						"calls to %s will misread values once the number is reused");
+			}
+		}
+	}
+
+	/**
+	 * Return the first number, from the given one, that is neither reserved nor in use.
+	 */
+	private static long firstFree(long number, PayloadValue definition, List<Member> members) {
+		Optional<JsonNode> range = reservation(number, definition);
+		if (range.isPresent()) {
+			return firstFree(range.get().path(1).asLong(0) + 1, definition, members);
+		}
+		return find(members, (member) -> member.number() == number).isPresent()
+				? firstFree(number + 1, definition, members) : number;
 	}
 
 	private void checkAdded(Member added, PayloadValue before) {
-		if (isReserved(added.number(), before)) {
+		if (reservation(added.number(), before).isPresent()) {
 			this.findings.add("%s reuses the reserved number %d".formatted(added, added.number()), MISREAD);
 		}
 		if (added.required() && this.findings.isRequest()) {
@@ -125,6 +144,7 @@ final class ProtobufComparison {
 		}
 		else {
 			compareDefinitions(before.value(), now.value());
+			compareFallbacks(before, now);
 		}
 		if (!rivals(before, known, current).equals(rivals(now, current, known))) {
 			this.findings.add(before + " now shares a oneof with other fields than before", MISREAD);
@@ -133,6 +153,35 @@ final class ProtobufComparison {
 		if (direction.reader(before, now).required() && !direction.writer(before, now).required()) {
 			this.findings.add(before + (now.required() ? " is now required" : " is no longer required"),
 					"calls to %s without it fail");
+		}
+	}
+
+	/** Compare what a reader gets for an absent field and for an unknown constant. */
+	private void compareFallbacks(Member before, Member now) {
+		if (!this.findings.isRequest() && before.keyword(Keywords.PROTOBUF_CLOSED).asBoolean(false)) {
+			List<Member> known = members(before.type(), definition(before.value()));
+			members(now.type(), definition(now.value())).stream()
+				.filter((constant) -> find(known, (other) -> other.number() == constant.number()).isEmpty())
+				.forEach((added) -> this.findings.add(
+						"%s can now be '%s', but its enum is closed".formatted(before, added.name()),
+						"callers of %s lose the value, or get the default constant"));
+		}
+		// Older files record neither presence nor defaults
+		if (!before.keyword(Keywords.PROTOBUF_PRESENCE).isBoolean()
+				|| this.findings.direction().writer(before, now).required()) {
+			return;
+		}
+		if (!before.defaultValue().equals(now.defaultValue())) {
+			this.findings.add("the default of %s changed from %s to %s".formatted(before, before.defaultValue(),
+					now.defaultValue()), "calls to %s without it get another value");
+		}
+		if (before.hasPresence() && !now.hasPresence()) {
+			this.findings.add(before + " no longer has presence",
+					"calls to %s mix up an absent value with zero or an empty one");
+		}
+		else if (!before.hasPresence() && now.hasPresence() && this.findings.isRequest()) {
+			this.findings.warn(before + " now has presence",
+					"zero or an empty value from callers of %s arrives as absent");
 		}
 	}
 
@@ -152,11 +201,12 @@ final class ProtobufComparison {
 		return members.stream().filter(condition).findFirst();
 	}
 
-	private static boolean isReserved(int number, PayloadValue definition) {
+	private static Optional<JsonNode> reservation(long number, PayloadValue definition) {
 		return definition.schema()
 			.path(Keywords.PROTOBUF_RESERVED)
 			.valueStream()
-			.anyMatch((range) -> range.path(0).asInt(0) <= number && number <= range.path(1).asInt(0));
+			.filter((range) -> range.path(0).asInt(0) <= number && number <= range.path(1).asInt(0))
+			.findFirst();
 	}
 
 	private static List<Member> members(String type, PayloadValue definition) {
@@ -185,11 +235,23 @@ final class ProtobufComparison {
 	private record Member(String owner, String name, int number, boolean required, PayloadValue value) {
 
 		private String type() {
-			return this.value.schema().path(Keywords.PROTOBUF_TYPE).asString("");
+			return keyword(Keywords.PROTOBUF_TYPE).asString("");
 		}
 
 		private String oneof() {
-			return this.value.schema().path(Keywords.PROTOBUF_ONEOF).asString("");
+			return keyword(Keywords.PROTOBUF_ONEOF).asString("");
+		}
+
+		private boolean hasPresence() {
+			return keyword(Keywords.PROTOBUF_PRESENCE).asBoolean(false);
+		}
+
+		private String defaultValue() {
+			return keyword(Keywords.PROTOBUF_DEFAULT).stringValueOpt().map("'%s'"::formatted).orElse("zero or empty");
+		}
+
+		private JsonNode keyword(String name) {
+			return this.value.schema().path(name);
 		}
 
 		@Override

@@ -42,7 +42,11 @@
  * <ul>
  * <li>Another message type fails, even if it has the same fields.</li>
  * <li>A new field or enum constant passes, unless its number was reserved, or it is a
- * required field of a request.</li>
+ * required field of a request. A new constant also fails in a response if the enum is
+ * closed, as in proto2.</li>
+ * <li>Another default value fails, and so does a field that loses its presence, such as
+ * the {@code optional} of proto3. A field of a request that gains presence warns.</li>
+ * <li>A number that is no longer reserved fails.</li>
  * <li>Another number, type or JSON name of a field or constant fails. A renamed field
  * cannot be told from a reused number, and breaks callers that use JSON.</li>
  * <li>A removed field or constant warns if its number is now reserved, and otherwise

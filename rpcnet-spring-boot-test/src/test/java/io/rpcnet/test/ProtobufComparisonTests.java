@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 
 import com.google.protobuf.Api;
 import com.google.protobuf.DescriptorProtos.FieldOptions;
+import com.google.protobuf.DescriptorProtos.FileOptions;
 import com.google.protobuf.Int32Value;
 import com.google.protobuf.StringValue;
 import org.junit.jupiter.api.Test;
@@ -53,6 +54,69 @@ class ProtobufComparisonTests {
 		assertThat(since(OPTION, (fields) -> fields.remove("name")).breaking()).isEmpty();
 		assertThat(since("/$defs/google_protobuf_Syntax/x-protobuf-constants", (all) -> all.remove("SYNTAX_PROTO3"))
 			.breaking()).isEmpty();
+	}
+
+	@Test
+	void newConstantOfAClosedEnumFailsOnlyInAResponse() {
+		for (Class<?> contract : List.of(Apis.class, Inbox.class)) {
+			ObjectNode known = Descriptions.of(contract);
+			known.withObject(OPTIONS + "_CType/x-protobuf-constants").remove("CORD");
+			known.withObject(OPTIONS + "_OptionTargetType/x-protobuf-constants").remove("TARGET_TYPE_FILE");
+			assertThat(Descriptions.compare(known, Descriptions.of(contract)).breaking())
+				.hasSize((contract == Apis.class) ? 2 : 0)
+				.allMatch((change) -> change.matches(
+						".*(ctype' can now be 'CORD|targets' can now be 'TARGET_TYPE_FILE)', but its enum is closed.*"));
+		}
+	}
+
+	@Test
+	void descriptionHasTheDefaultsThatAreNotZero() {
+		JsonNode fields = Descriptions.of(Inbox.class).at("/$defs/google_protobuf_FileOptions/properties");
+		assertThat(fields.propertyStream()
+			.filter((field) -> field.getValue().has(Keywords.PROTOBUF_DEFAULT))
+			.map((field) -> field.getKey() + "=" + field.getValue().get(Keywords.PROTOBUF_DEFAULT).asString()))
+			.contains("optimizeFor=1", "ccEnableArenas=true")
+			.noneMatch((field) -> field.matches("(deprecated|javaPackage)=.*"));
+	}
+
+	@Test
+	void changedDefaultFails() {
+		assertFails(since(OPTIONS + "/properties/deprecated", (field) -> field.put(Keywords.PROTOBUF_DEFAULT, "true")),
+				"the default of 'google.protobuf.FieldOptions.deprecated' changed from 'true' to zero or empty");
+	}
+
+	@Test
+	void lostPresenceFailsAndNewPresenceWarns() {
+		assertFails(since(OPTION + "/name", (field) -> field.put(Keywords.PROTOBUF_PRESENCE, true)),
+				"'google.protobuf.Option.name' no longer has presence");
+		ContractComparison.Result added = since(OPTIONS + "/properties/packed",
+				(field) -> field.put(Keywords.PROTOBUF_PRESENCE, false));
+		assertThat(added.breaking()).isEmpty();
+		assertThat(added.warnings()).singleElement().asString().contains("packed' now has presence");
+	}
+
+	@Test
+	void numberThatIsNoLongerReservedFails() {
+		assertFails(
+				since(OPTIONS,
+						(message) -> message.putArray(Keywords.PROTOBUF_RESERVED).addArray().add(4).add(536_870_911)),
+				"'google.protobuf.FieldOptions' no longer has 'reserved 7;'");
+		assertFails(
+				since("/$defs/google_protobuf_Syntax",
+						(type) -> type.putArray(Keywords.PROTOBUF_RESERVED).addArray().add(90).add(Integer.MAX_VALUE)),
+				"'google.protobuf.Syntax' no longer has 'reserved 90;'");
+	}
+
+	@Test
+	void fileWithoutPresenceAndDefaultsShowsNoChangeOfThem() {
+		ObjectNode known = Descriptions.of(Inbox.class);
+		known.findParents(Keywords.PROTOBUF_NUMBER)
+			.stream()
+			.map(ObjectNode.class::cast)
+			.forEach((field) -> field
+				.remove(List.of(Keywords.PROTOBUF_PRESENCE, Keywords.PROTOBUF_DEFAULT, Keywords.PROTOBUF_CLOSED)));
+		assertThat(Descriptions.compare(known, Descriptions.of(Inbox.class)))
+			.isEqualTo(new ContractComparison.Result(List.of(), List.of()));
 	}
 
 	@Test
@@ -136,6 +200,15 @@ class ProtobufComparisonTests {
 		Api find(Api api);
 
 		FieldOptions options(FieldOptions options);
+
+	}
+
+	@RpcContract(name = "Shop")
+	interface Inbox {
+
+		void field(FieldOptions options);
+
+		void file(FileOptions options);
 
 	}
 

@@ -75,6 +75,15 @@ public final class Keywords {
 	/** The name of the {@code oneof} that has a protobuf field. */
 	public static final String PROTOBUF_ONEOF = "x-protobuf-oneof";
 
+	/** Whether a reader can tell an absent scalar protobuf field from its default. */
+	public static final String PROTOBUF_PRESENCE = "x-protobuf-presence";
+
+	/** The default of a scalar protobuf field as text, unless it is zero or empty. */
+	public static final String PROTOBUF_DEFAULT = "x-protobuf-default";
+
+	/** A protobuf field cannot hold the constants that its enum lacks. */
+	public static final String PROTOBUF_CLOSED = "x-protobuf-closed";
+
 	/** Maps the constants of a protobuf enum to their numbers. */
 	public static final String PROTOBUF_CONSTANTS = "x-protobuf-constants";
 

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Message;
 import tools.jackson.databind.node.ObjectNode;
@@ -75,6 +76,7 @@ record ProtobufSchemas(Definitions definitions) {
 			describeField(field, property);
 			property.put(Keywords.PROTOBUF_NUMBER, field.getNumber())
 				.put(Keywords.PROTOBUF_TYPE, ProtobufForm.typeOf(field));
+			describeFallbacks(field, property);
 			OneofDescriptor oneof = field.getContainingOneof();
 			// An optional field of proto3 is a oneof that protoc has made up
 			if (oneof != null && !field.toProto().getProto3Optional()) {
@@ -92,6 +94,26 @@ record ProtobufSchemas(Definitions definitions) {
 		}
 		for (ReservedRange range : message.toProto().getReservedRangeList()) {
 			reserve(range.getStart(), range.getEnd() - 1, definition);
+		}
+	}
+
+	/** Describe what a reader gets for an absent field and for an unknown constant. */
+	private static void describeFallbacks(FieldDescriptor field, ObjectNode property) {
+		// Unlike isClosed(), this includes an enum of proto3 in a message of proto2
+		FieldDescriptor element = field.isMapField() ? ProtobufForm.value(field) : field;
+		if (element.getJavaType() == JavaType.ENUM && element.legacyEnumFieldTreatedAsClosed()) {
+			property.put(Keywords.PROTOBUF_CLOSED, true);
+		}
+		if (field.isRepeated() || field.getJavaType() == JavaType.MESSAGE) {
+			return;
+		}
+		property.put(Keywords.PROTOBUF_PRESENCE, field.hasPresence());
+		// The first constant is the default of an enum that declares none
+		String value = (field.getDefaultValue() instanceof EnumValueDescriptor constant)
+				? Integer.toString(constant.getNumber()) : field.toProto().getDefaultValue();
+		boolean text = field.getJavaType() == JavaType.STRING || field.getJavaType() == JavaType.BYTE_STRING;
+		if (!value.isEmpty() && (text || !(value.equals("0") || value.equals("false")))) {
+			property.put(Keywords.PROTOBUF_DEFAULT, value);
 		}
 	}
 
