@@ -30,10 +30,13 @@
  * <li>The field masks of a message have at most 10,000 paths together.</li>
  * <li>An argument that is null or missing becomes the default instance, and a negative
  * zero is read as zero.</li>
- * <li>An {@code Any} may contain the types in the file of the outermost message and in
- * the files that it imports, the well-known types, and the standard details of
- * {@code google.rpc.Status}. Another type fails the call. In an error, the message is
- * then sent in its binary form, as a string in Base64.</li>
+ * <li>An {@code Any} may contain the messages of the contract, the other types in their
+ * files and in the files that those import, the well-known types, the standard details of
+ * {@code google.rpc.Status}, and the types of the service's {@code TypeRegistry} or
+ * {@code JsonFormat.TypeRegistry} beans. Another type fails the call.</li>
+ * <li>In an error, a message is sent in its binary form, as a string in Base64, if it has
+ * an {@code Any} whose type is not standard, and neither in the message's file nor in an
+ * imported one.</li>
  * </ul>
  * <h2>Values in CBOR and JSON</h2>
  * <ul>

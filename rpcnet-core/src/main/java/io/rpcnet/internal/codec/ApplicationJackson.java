@@ -24,6 +24,7 @@ import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.codec.jackson.ModelVisibility;
 import io.rpcnet.internal.codec.jackson.PageSizes;
+import io.rpcnet.internal.codec.jackson.ProtobufJson.PackedTypes;
 import io.rpcnet.internal.codec.jackson.time.PatternZone;
 
 /**
@@ -51,12 +52,16 @@ public final class ApplicationJackson {
 
 	private final @Nullable PayloadListener listener;
 
+	private final Supplier<PackedTypes> packedTypes;
+
 	private final Set<List<String>> obstacles = ConcurrentHashMap.newKeySet();
 
 	// The suppliers keep the classes of Jackson from loading during startup
 	ApplicationJackson(SerializationProperties properties, @Nullable TimeZone httpZone, PageSizes pageSizes,
 			int maxFileBytes, @Nullable PayloadListener listener, Supplier<ObjectProvider<JsonMapper>> httpMappers,
-			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<RpcMapperCustomizer> customizers) {
+			Supplier<ObjectProvider<JacksonModule>> modules, ObjectProvider<RpcMapperCustomizer> customizers,
+			Supplier<PackedTypes> packedTypes) {
+		this.packedTypes = packedTypes;
 		this.properties = properties;
 		this.httpZone = httpZone;
 		this.pageSizes = pageSizes;
@@ -79,6 +84,11 @@ public final class ApplicationJackson {
 	/** Return an instance that contributes nothing. */
 	public static ApplicationJackson none() {
 		return ApplicationJacksonFactory.withoutBeans();
+	}
+
+	/** Return the types of {@code Any}, which require {@code protobuf-java-util}. */
+	Supplier<PackedTypes> packedTypes() {
+		return this.packedTypes;
 	}
 
 	PageSizes pageSizes() {

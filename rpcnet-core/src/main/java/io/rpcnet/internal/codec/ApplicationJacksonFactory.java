@@ -3,6 +3,8 @@ package io.rpcnet.internal.codec;
 import java.util.Objects;
 import java.util.TimeZone;
 
+import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.util.JsonFormat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.StaticListableBeanFactory;
@@ -16,6 +18,8 @@ import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.RpcMapperCustomizer;
 import io.rpcnet.codec.SerializationProperties;
 import io.rpcnet.internal.codec.jackson.PageSizes;
+import io.rpcnet.internal.codec.jackson.ProtobufJson.PackedTypes;
+import io.rpcnet.internal.lifecycle.Lazy;
 import io.rpcnet.internal.settings.BoundProperties;
 import io.rpcnet.transport.ServerProperties;
 
@@ -41,7 +45,9 @@ public final class ApplicationJacksonFactory {
 				pageSizes, largestPayload(environment, beans),
 				beans.getBeanProvider(PayloadListener.class).getIfUnique(),
 				() -> beans.getBeanProvider(JsonMapper.class), () -> beans.getBeanProvider(JacksonModule.class),
-				beans.getBeanProvider(RpcMapperCustomizer.class));
+				beans.getBeanProvider(RpcMapperCustomizer.class),
+				new Lazy<>(() -> new PackedTypes(beans.getBeanProvider(TypeRegistry.class),
+						beans.getBeanProvider(JsonFormat.TypeRegistry.class))));
 	}
 
 	static ApplicationJackson withoutBeans() {

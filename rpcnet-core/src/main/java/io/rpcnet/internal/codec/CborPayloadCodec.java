@@ -84,6 +84,11 @@ public record CborPayloadCodec(boolean knowsPlainTypes, Lazy<JacksonPayloadCodec
 		}
 	}
 
+	@Override
+	public void allowInAny(String contract, Class<?> message) {
+		this.application.packedTypes().get().add(contract, message);
+	}
+
 	// An event loop would otherwise spend the time to load Jackson on the first payload
 	@Override
 	public void prepare() {

@@ -33,6 +33,10 @@ interface DefaultFormat extends PayloadCodec {
 	default void report(String route, Type type, @Nullable Class<?> view, boolean client, boolean sent) {
 	}
 
+	/** Let each {@code Any} of an exported contract contain a protobuf message. */
+	default void allowInAny(String contract, Class<?> message) {
+	}
+
 	/** Load what the first payload may need, and startup did not. */
 	default void prepare() {
 	}

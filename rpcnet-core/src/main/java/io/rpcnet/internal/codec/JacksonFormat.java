@@ -25,6 +25,7 @@ import io.rpcnet.internal.cbor.ChunkedOutput;
 import io.rpcnet.internal.codec.jackson.FileTypes;
 import io.rpcnet.internal.codec.jackson.OmittedValues;
 import io.rpcnet.internal.codec.jackson.PageSizes;
+import io.rpcnet.internal.codec.jackson.ProtobufJson.PackedTypes;
 import io.rpcnet.internal.codec.jackson.SealedSerializers;
 import io.rpcnet.internal.codec.jackson.UndeclaredClasses;
 import io.rpcnet.internal.codec.jackson.UnknownFields;
@@ -55,6 +56,7 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 		ObjectWriter base = this.mapper.writer();
 		ObjectWriter writer = guarded(this.names.result() ? base.withView(view(0, base.getConfig())) : base)
 			.withAttribute(UnknownFields.CONTRACT, this.names.contract())
+			.withAttribute(PackedTypes.ATTRIBUTE, this.application.packedTypes())
 			.withAttribute(OmittedValues.WRITTEN, (this.http || this.names.isBuiltIn()) ? null : this.mapper)
 			.withAttribute(FileTypes.BUDGET, this.application.maxFileBytes());
 		// For a polymorphic type, Jackson drops a serializer that it has fetched early
@@ -79,7 +81,9 @@ record JacksonFormat(String mimeType, ObjectMapper mapper, Consumer<ByteBuf> che
 
 	/** Return the reader of the value with an index in the payload. */
 	ObjectReader reader(JavaType type, int index) {
-		ObjectReader reader = this.mapper.readerFor(type).withAttribute(UnknownFields.CONTRACT, this.names.contract());
+		ObjectReader reader = this.mapper.readerFor(type)
+			.withAttribute(UnknownFields.CONTRACT, this.names.contract())
+			.withAttribute(PackedTypes.ATTRIBUTE, this.application.packedTypes());
 		PageSizes sizes = this.application.pageSizes();
 		return this.names.result() ? reader : reader.withView(view(index, reader.getConfig()))
 			.withAttribute(PageSizes.class, this.http ? sizes.overHttp() : sizes);

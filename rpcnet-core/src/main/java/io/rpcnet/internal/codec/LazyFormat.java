@@ -46,4 +46,9 @@ record LazyFormat(String mimeType, Lazy<? extends DefaultFormat> format, Lazy<? 
 		this.cbor.report(route, type, view, client, sent);
 	}
 
+	@Override
+	public void allowInAny(String contract, Class<?> message) {
+		this.cbor.allowInAny(contract, message);
+	}
+
 }

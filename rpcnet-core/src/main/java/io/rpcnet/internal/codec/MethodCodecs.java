@@ -20,6 +20,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.PayloadCodec;
 import io.rpcnet.internal.call.Side;
+import io.rpcnet.internal.codec.jackson.ProtobufTypes;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.contract.DeclaredError;
@@ -78,6 +79,9 @@ public final class MethodCodecs {
 		this.strictJson = new Lazy<>(() -> httpJson(method, codecs, LazyFormat::strict));
 		this.lenientJson = new Lazy<>(() -> httpJson(method, codecs, LazyFormat::format));
 		this.messageJson = (views != null && hasMessages(method)) ? new Lazy<>(() -> messageJson(method)) : null;
+		if (views != null && PayloadCodecs.PROTOBUF_PRESENT) {
+			allowInAny(method);
+		}
 		boolean builtIn = method.route().startsWith(Contract.BUILT_IN);
 		if (!builtIn) {
 			this.first.get();
@@ -99,6 +103,16 @@ public final class MethodCodecs {
 			if (!builtIn && codec instanceof DefaultFormat format && known(codec.mimeType()) != null) {
 				report(method, format);
 				break;
+			}
+		}
+	}
+
+	private void allowInAny(ContractMethod method) {
+		List<Type> types = new ArrayList<>(method.payloadTypes());
+		this.errors.all().forEach((error) -> error.properties().forEach((each) -> types.add(each.type())));
+		for (Type type : types) {
+			if (PayloadCodecs.isMessage(type) && ProtobufTypes.obstacle((Class<?>) type) == null) {
+				this.errors.details().format().allowInAny(method.service(), (Class<?>) type);
 			}
 		}
 	}

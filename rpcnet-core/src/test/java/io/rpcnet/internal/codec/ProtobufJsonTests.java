@@ -61,7 +61,9 @@ class ProtobufJsonTests {
 					{'fields': [{'number': 1.5}]}                | 'type.fields.number': expected a value of type int32
 					{'fields': [{'number': '1e999999999'}]}      | 'type.fields.number': expected a value of type int32
 					{'fields': [{'typeUrl': '', 'type_url': ''}]} | the field is given under both of its names
-					{'options': [{'value': {'@type': 'secret'}}]} | 'type.options.value': its '@type' is missing, or names a type
+					{'options': [{'value': {'@type': 'secret'}}]} | 'type.options.value': the '@type' of an Any is missing
+					{'options': [{'value': {'@type': 'x/a secret'}}]} | is not the URL of a type
+					{'options': [{'value': {'@type': 'x/shop.Tea'}}]} | an Any has the unknown type 'shop.Tea'
 					{'options': [{'value': {'@type': 'x/google.protobuf.Timestamp', 'value': '2026-02-30T00:00:00Z'}}]} | google.protobuf.Timestamp
 					""")
 	void invalidFieldIsNamedButNotQuoted(String json, String problem) {
@@ -104,11 +106,22 @@ class ProtobufJsonTests {
 		Any unknown = Any.newBuilder().setTypeUrl("x/shop.Secret").setValue(ByteString.copyFromUtf8("tea")).build();
 		Type type = Type.newBuilder().addOptions(Option.newBuilder().setValue(unknown)).build();
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> this.codec.result().encode(type))
-			.withMessageContaining("Use a message whose file imports that type")
-			.withMessageNotContaining("Secret");
+			.withMessageContainingAll("unknown type 'shop.Secret'", "TypeRegistry bean")
+			.withMessageNotContaining("tea");
 		DetailsCodec details = SERVER.errors().details();
 		assertThat(details.read(Type.class, details.write(Type.class, type))).isEqualTo(type);
 		assertThat(details.read(Type.class, details.write(Object.class, type))).isEqualTo(type);
+	}
+
+	@Test
+	void nestingOfAnyIsLimited() {
+		Any nested = Any.newBuilder().setTypeUrl("x/shop.Secret").build();
+		for (int i = 0; i < 150; i++) {
+			nested = Any.pack(nested);
+		}
+		Type type = Type.newBuilder().addOptions(Option.newBuilder().setValue(nested)).build();
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> this.codec.result().encode(type))
+			.withMessageContaining("nested too deeply");
 	}
 
 	@Test

@@ -12,18 +12,25 @@ import java.util.stream.Stream;
 import com.google.api.HttpRule;
 import com.google.protobuf.Any;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Option;
 import com.google.protobuf.StringValue;
+import com.google.protobuf.TypeRegistry;
+import com.google.protobuf.util.JsonFormat;
 import com.google.rpc.BadRequest;
 import com.google.rpc.BadRequest.FieldViolation;
 import com.google.rpc.Status;
+import com.google.type.Date;
+import com.google.type.LatLng;
 import com.google.type.Money;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -94,6 +101,22 @@ class ProtobufCallTests {
 	void callTakesAndPrintsTheJsonForm(String words, String response) {
 		CommandRun run = run(("call shop.Prices." + words + " --json").split(" "));
 		assertThat(run.out().strip()).as(run.err()).isEqualTo(response);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "{'@type':'x/google.type.Money','units':'3'}", "{'@type':'x/google.type.Date','day':7}",
+			"{'@type':'x/google.rpc.Status','details':[{'@type':'x/google.type.LatLng','latitude':1.5}]}" })
+	void anyContainsMessagesOfTheContractAndOfRegistryBeans(String any) throws Exception {
+		String option = "{'value':%s}".formatted(any).replace('\'', '"');
+		CommandRun run = run("call", "shop.Prices.option", "-d", option, "--json");
+		assertThat(run.out().strip()).as(run.err()).isEqualTo(option);
+		assertThat(post("option", "{\"option\":" + option + "}")).hasToString(option);
+	}
+
+	@Test
+	void anyOfAnotherTypeIsNamed() {
+		assertThat(run("call", "shop.Prices.option", "value.@type=x/google.type.Color").err())
+			.contains("unknown type 'google.type.Color'", "TypeRegistry bean");
 	}
 
 	@Test
@@ -176,6 +199,8 @@ class ProtobufCallTests {
 
 		HttpRule route(HttpRule rule);
 
+		Option option(Option option);
+
 		Empty ping(Empty request);
 
 		void add(Empty request);
@@ -233,6 +258,11 @@ class ProtobufCallTests {
 		}
 
 		@Override
+		public Option option(Option option) {
+			return option;
+		}
+
+		@Override
 		public Empty ping(Empty request) {
 			return request;
 		}
@@ -252,6 +282,16 @@ class ProtobufCallTests {
 	@EnableAutoConfiguration
 	@Import(PriceService.class)
 	static class Shop {
+
+		@Bean
+		TypeRegistry dates() {
+			return TypeRegistry.newBuilder().add(Date.getDescriptor()).add(Status.getDescriptor()).build();
+		}
+
+		@Bean
+		JsonFormat.TypeRegistry places() {
+			return JsonFormat.TypeRegistry.newBuilder().add(LatLng.getDescriptor()).build();
+		}
 
 	}
 

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import com.google.protobuf.Descriptors.Descriptor;
@@ -14,7 +15,6 @@ import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
-import com.google.protobuf.TypeRegistry;
 import com.google.protobuf.util.JsonFormat;
 import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
@@ -37,7 +37,7 @@ final class ProtobufInput {
 
 	private static final String TYPE_URL = "@type";
 
-	private final TypeRegistry registry;
+	private final Function<String, Descriptor> types;
 
 	private final JsonFormat.@Nullable Parser parser;
 
@@ -47,12 +47,13 @@ final class ProtobufInput {
 
 	/**
 	 * Prepare to check a payload.
-	 * @param registry the types that an {@code Any} may contain
+	 * @param types returns the type in an {@code Any} for its URL, or rejects it
 	 * @param parser if it has failed, parses each field again to find the invalid one
 	 * @param unknown receives the names of the removed fields that had a value
 	 */
-	ProtobufInput(TypeRegistry registry, JsonFormat.@Nullable Parser parser, BiConsumer<Descriptor, String> unknown) {
-		this.registry = registry;
+	ProtobufInput(Function<String, Descriptor> types, JsonFormat.@Nullable Parser parser,
+			BiConsumer<Descriptor, String> unknown) {
+		this.types = types;
 		this.parser = parser;
 		this.unknown = unknown;
 	}
@@ -108,10 +109,7 @@ final class ProtobufInput {
 
 	private void checkAny(ObjectNode json) {
 		String url = json.path(TYPE_URL).stringValue("");
-		Descriptor type = this.registry.find(url.substring(url.lastIndexOf('/') + 1));
-		if (type == null) {
-			throw rejected("its '@type' is missing, or names a type whose file the message does not import");
-		}
+		Descriptor type = this.types.apply(url);
 		if (ProtobufForm.of(type) == ProtobufForm.FIELDS) {
 			json.remove(TYPE_URL);
 			checkFields(json, type);

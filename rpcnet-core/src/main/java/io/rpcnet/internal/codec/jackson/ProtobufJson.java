@@ -8,12 +8,19 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Duration;
+import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Empty;
 import com.google.protobuf.FieldMask;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -55,24 +62,28 @@ public final class ProtobufJson {
 		.with(JsonNodeFeature.USE_BIG_DECIMAL_FOR_FLOATS)
 		.without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
 
+	/** The limit of protobuf's parsers, which they do not apply across an {@code Any}. */
+	private static final int MAX_DEPTH = 100;
+
+	/** No other text of a payload may reach a message. */
+	private static final Pattern TYPE_NAME = Pattern.compile("[\\w.]{1,200}");
+
 	private static final List<Descriptor> STANDARD_TYPES = standardTypes();
 
 	private final Message type;
 
-	/** What an {@code Any} may contain. */
+	/** What an {@code Any} may contain in any contract. */
 	private final TypeRegistry registry;
-
-	private final JsonFormat.Printer printer;
-
-	private final JsonFormat.Parser parser;
 
 	private final UnknownFields unknown = new UnknownFields();
 
 	ProtobufJson(Class<?> type) {
 		this.type = (Message) ProtobufTypes.defaultInstance(type);
-		this.registry = TypeRegistry.newBuilder().add(this.type.getDescriptorForType()).add(STANDARD_TYPES).build();
-		this.printer = JsonFormat.printer().usingTypeRegistry(this.registry).omittingInsignificantWhitespace();
-		this.parser = JsonFormat.parser().usingTypeRegistry(this.registry);
+		this.registry = registryWith(Set.of());
+	}
+
+	private TypeRegistry registryWith(Set<Descriptor> others) {
+		return TypeRegistry.newBuilder().add(this.type.getDescriptorForType()).add(STANDARD_TYPES).add(others).build();
 	}
 
 	// A registry adds all types in the file of a type, and in the files that it imports
@@ -112,20 +123,34 @@ public final class ProtobufJson {
 	// The library's exceptions quote the value
 	String print(Object message, SerializationContext context) {
 		try {
-			return Utf8.wellFormed(this.printer.print((Message) message));
+			return Utf8.wellFormed(printWithContents((Message) message, context));
 		}
-		catch (InvalidProtocolBufferException ex) {
+		catch (InvalidProtocolBufferException | RejectedValueException ex) {
 			if (isOfError(context) && hasObjectForm()) {
 				// Such as google.rpc.Status, whose file cannot import the types of
 				// details
 				return '"' + Base64.getEncoder().encodeToString(((Message) message).toByteArray()) + '"';
 			}
-			return context.reportBadDefinition(message.getClass(),
-					"it contains an Any that is malformed, or has an unknown type. Use a message whose file imports that type");
+			return context.reportBadDefinition(message.getClass(), (ex instanceof RejectedValueException rejected)
+					? rejected.getOriginalMessage() : "it contains an Any that is malformed, or is nested too deeply");
 		}
 		catch (IllegalArgumentException ex) {
 			return context.reportBadDefinition(message.getClass(),
 					"it contains a Timestamp or a Duration that is out of range, or a Value that is not finite");
+		}
+	}
+
+	// Most messages need no other types, and so no search for them
+	private String printWithContents(Message message, SerializationContext context)
+			throws InvalidProtocolBufferException {
+		JsonFormat.Printer printer = JsonFormat.printer().omittingInsignificantWhitespace();
+		try {
+			return printer.usingTypeRegistry(this.registry).print(message);
+		}
+		catch (InvalidProtocolBufferException ex) {
+			Contents contents = new Contents(context);
+			contents.findAll(message, 0);
+			return printer.usingTypeRegistry(contents.registry()).print(message);
 		}
 	}
 
@@ -139,10 +164,12 @@ public final class ProtobufJson {
 		}
 		JsonNode json = TREES.readTree(input);
 		Descriptor descriptor = this.type.getDescriptorForType();
-		JsonFormat.Parser parser = isOfError(context) ? this.parser.ignoringUnknownFields() : this.parser;
+		Contents contents = new Contents(context);
 		BiConsumer<Descriptor, String> unknown = (owner, name) -> this.unknown.ofMessage(context, owner.getFullName(),
 				name);
-		new ProtobufInput(this.registry, null, unknown).check(json, descriptor);
+		new ProtobufInput(contents::find, null, unknown).check(json, descriptor);
+		JsonFormat.Parser strict = JsonFormat.parser().usingTypeRegistry(contents.registry());
+		JsonFormat.Parser parser = isOfError(context) ? strict.ignoringUnknownFields() : strict;
 		try {
 			Message.Builder builder = this.type.newBuilderForType();
 			// As a string, one wide character would double the size of all others
@@ -152,7 +179,7 @@ public final class ProtobufJson {
 		}
 		catch (IOException ex) {
 			// It quotes the value, and does not name the field
-			new ProtobufInput(this.registry, parser, unknown).check(json, descriptor);
+			new ProtobufInput(contents::find, parser, unknown).check(json, descriptor);
 			throw ProtobufInput.expected(descriptor.getFullName());
 		}
 	}
@@ -186,6 +213,106 @@ public final class ProtobufJson {
 			throw ProtobufInput.expected(this.type.getDescriptorForType().getFullName());
 		}
 		return (this.type instanceof Value) ? Value.newBuilder().setNullValue(NullValue.NULL_VALUE).build() : this.type;
+	}
+
+	/**
+	 * The types that the application lets an {@code Any} contain. A registry cannot list
+	 * its types, so several cannot be merged. Thread-safe.
+	 */
+	public static final class PackedTypes {
+
+		/** The attribute with a {@link Supplier} of the instance. */
+		public static final String ATTRIBUTE = "packed types";
+
+		private final List<Function<String, @Nullable Descriptor>> beans = new ArrayList<>();
+
+		private final Map<String, Map<Class<?>, TypeRegistry>> contracts = new ConcurrentHashMap<>();
+
+		public PackedTypes(Iterable<TypeRegistry> registries, Iterable<JsonFormat.TypeRegistry> jsonRegistries) {
+			registries.forEach((registry) -> this.beans.add(registry::find));
+			jsonRegistries.forEach((registry) -> this.beans.add(registry::find));
+		}
+
+		/** Add a message of a contract, which must have a JSON form. */
+		public void add(String contract, Class<?> message) {
+			this.contracts.computeIfAbsent(contract, (name) -> new ConcurrentHashMap<>())
+				.computeIfAbsent(message, (type) -> TypeRegistry.newBuilder().add(descriptor(type)).build());
+		}
+
+		private @Nullable Descriptor find(String contract, String name) {
+			List<Function<String, @Nullable Descriptor>> registries = new ArrayList<>();
+			this.contracts.getOrDefault(contract, Map.of()).values().forEach((own) -> registries.add(own::find));
+			registries.addAll(this.beans);
+			for (Function<String, @Nullable Descriptor> registry : registries) {
+				Descriptor type = registry.apply(name);
+				if (type != null) {
+					return type;
+				}
+			}
+			return null;
+		}
+
+	}
+
+	/** Finds the types in the {@code Any} values of one message. */
+	private final class Contents {
+
+		private final DatabindContext context;
+
+		private final Set<Descriptor> others = new HashSet<>();
+
+		private Contents(DatabindContext context) {
+			this.context = context;
+		}
+
+		private void findAll(Message message, int depth) throws InvalidProtocolBufferException {
+			if (depth > MAX_DEPTH) {
+				throw new InvalidProtocolBufferException("Nested too deeply");
+			}
+			Descriptor type = message.getDescriptorForType();
+			if (ProtobufForm.of(type) == ProtobufForm.ANY && message.getSerializedSize() > 0) {
+				Descriptor content = find((String) message.getField(type.findFieldByNumber(1)));
+				findAll(DynamicMessage.parseFrom(content, (ByteString) message.getField(type.findFieldByNumber(2))),
+						depth + 1);
+			}
+			for (Object field : message.getAllFields().values()) {
+				for (Object value : (field instanceof List<?> values) ? values : List.of(field)) {
+					if (value instanceof Message nested) {
+						findAll(nested, depth + 1);
+					}
+				}
+			}
+		}
+
+		/**
+		 * Return the type of a URL. An error has no contract, because its receiver may
+		 * lack the other types.
+		 * @throws RejectedValueException if the type is unknown
+		 */
+		private Descriptor find(String url) {
+			String name = url.substring(url.lastIndexOf('/') + 1);
+			Descriptor type = ProtobufJson.this.registry.find(name);
+			if (type != null) {
+				return type;
+			}
+			if (this.context.getAttribute(UnknownFields.CONTRACT) instanceof String contract
+					&& this.context.getAttribute(PackedTypes.ATTRIBUTE) instanceof Supplier<?> packed) {
+				type = ((PackedTypes) packed.get()).find(contract, name);
+			}
+			if (type == null) {
+				throw new RejectedValueException((url.contains("/") && TYPE_NAME.matcher(name).matches())
+						? "an Any has the unknown type '%s'. Add it to a com.google.protobuf.TypeRegistry bean of the service"
+							.formatted(name)
+						: "the '@type' of an Any is missing, or is not the URL of a type", Message.class);
+			}
+			this.others.add(type);
+			return type;
+		}
+
+		private TypeRegistry registry() {
+			return this.others.isEmpty() ? ProtobufJson.this.registry : registryWith(this.others);
+		}
+
 	}
 
 }
