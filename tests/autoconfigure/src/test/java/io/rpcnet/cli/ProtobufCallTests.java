@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import com.google.api.HttpRule;
 import com.google.protobuf.Any;
 import com.google.protobuf.Empty;
+import com.google.protobuf.Field;
 import com.google.protobuf.Option;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.TypeRegistry;
@@ -96,6 +97,8 @@ class ProtobufCallTests {
 			price units=9007199254740993 currency_code=EUR      | {"currencyCode":"EUR","units":"9007199254740993"}
 			price -d {"units":"7"}                              | {"units":"7"}
 			price -d {"units":7,"added":1} --allow-unknown      | {"units":"7"}
+			field kind=9 cardinality=77                         | {"kind":"TYPE_STRING","cardinality":77}
+			field -d {"kind":9}                                 | {"kind":"TYPE_STRING"}
 			ping                                                | {}
 			""")
 	void callTakesAndPrintsTheJsonForm(String words, String response) {
@@ -201,6 +204,8 @@ class ProtobufCallTests {
 
 		Option option(Option option);
 
+		Field field(Field field);
+
 		Empty ping(Empty request);
 
 		void add(Empty request);
@@ -260,6 +265,11 @@ class ProtobufCallTests {
 		@Override
 		public Option option(Option option) {
 			return option;
+		}
+
+		@Override
+		public Field field(Field field) {
+			return field;
 		}
 
 		@Override

@@ -190,9 +190,13 @@ public final class Schema {
 	}
 
 	/**
-	 * Return the enum constant with a name or alias, or null.
+	 * Return the enum constant with a name or alias, or null. Protobuf also reads a
+	 * number. Its open enums keep an unknown one, and its closed enums reject it.
 	 */
 	public @Nullable Json constant(String name) {
+		if (!keyword("x-protobuf-constants").isNull() && name.matches("0|-?[1-9]\\d{0,9}")) {
+			return (Long.parseLong(name) == (int) Long.parseLong(name)) ? Json.literal(name) : null;
+		}
 		Optional<Json> exact = findConstant(name::equals);
 		return ((exact.isEmpty() && ignoresCase()) ? findConstant(name::equalsIgnoreCase) : exact).orElse(null);
 	}

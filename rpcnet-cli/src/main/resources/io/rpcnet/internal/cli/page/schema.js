@@ -53,7 +53,8 @@ class Schema {
 	// The constant that a name or an alias selects, or undefined
 	findConstant(name) {
 		const aliases = entriesOf(this.keywords['x-enum-aliases']).map(([alias, constant]) => [alias, String(constant)]);
-		return this.lookUp(name, [...this.constants.map((constant) => [constant, constant]), ...aliases]);
+		const numbers = entriesOf(this.keywords['x-protobuf-constants']).map(([constant, number]) => [String(number), constant]);
+		return this.lookUp(name, [...this.constants.map((constant) => [constant, constant]), ...aliases, ...numbers]);
 	}
 
 	// The property that a name or an alias selects, or undefined

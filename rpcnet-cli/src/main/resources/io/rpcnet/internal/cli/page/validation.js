@@ -39,7 +39,9 @@ function expectation(value, type) {
 		return text !== String(type.keywords.const) && String(type.keywords.const);
 	}
 	if (type.constants.length > 0) {
-		return type.findConstant(text) === undefined && 'one of ' + type.constants.join(', ');
+		// An open enum of protobuf keeps an unknown number, and a closed one rejects it
+		const number = 'x-protobuf-constants' in type.keywords && String(Number(text) | 0) === text;
+		return !number && type.findConstant(text) === undefined && 'one of ' + type.constants.join(', ');
 	}
 	switch (type.subtypes.size > 0 ? 'object' : type.type) {
 		case 'object': return !(value instanceof Map) && 'an object';
