@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,14 +22,18 @@ import org.springframework.core.io.ResourceLoader;
 import org.springframework.util.StringUtils;
 
 /**
- * Examines the files of an SSL bundle that cannot be used, to report which one is wrong
- * and how to correct it. Files of working bundles are not read here.
+ * Examines the files of an SSL bundle, to report which one is wrong and how to correct
+ * it.
  */
 record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 
 	static final String KEY_STORE = "keystore";
 
 	static final String TRUST_STORE = "truststore";
+
+	/** A comment, or else the beginning of a certificate, which may be truncated too. */
+	private static final Pattern BEGIN = Pattern
+		.compile("(?m)^\\h*#.*|(-BEGIN [\\w ]*CERTIFICATE-|-BEGIN[\\w ]*\\s*\\z)");
 
 	/**
 	 * Return the files of a key store or trust store as a string for messages.
@@ -58,6 +63,39 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 					check(jks(bundle, TRUST_STORE) + ".location", (file) -> ofStore(file, bundle, TRUST_STORE)))
 			.filter(Objects::nonNull)
 			.toList();
+	}
+
+	/**
+	 * Check that Spring Boot reads all certificates in the PEM files of a bundle. It
+	 * silently skips one that is truncated, or that begins in the last line of another.
+	 * @throws IllegalStateException if it does not; {@link #problems} then names the file
+	 */
+	void requireAllCertificates(String bundle) {
+		for (String store : List.of(KEY_STORE, TRUST_STORE)) {
+			String key = pem(bundle, store) + ".certificate";
+			String location = setting(key);
+			try {
+				if (location != null && ofDropped(KeyFile.read(key, location, this.resources)) != null) {
+					throw new IllegalStateException("Not all certificates of '%s' can be read".formatted(key));
+				}
+			}
+			catch (IOException ex) {
+				// The file may have been deleted after Spring Boot has read it
+			}
+		}
+	}
+
+	private static @Nullable BundleProblem ofDropped(KeyFile file) {
+		// Without the zero bytes, the pattern also finds a part in UTF-16
+		long begun = BEGIN.matcher(file.text().replace("\0", ""))
+			.results()
+			.filter((match) -> match.group(1) != null)
+			.count();
+		int read = (begun > 1) ? PemContent.of(file.text()).getCertificates().size() : 1;
+		return (read >= begun) ? null : new BundleProblem(
+				"'%s' is %s, which begins %d certificates, but only %d can be read.".formatted(file.key(), file.name(),
+						begun, read),
+				"Put each '-----BEGIN' and '-----END' on a separate line, and copy a truncated or damaged certificate again.");
 	}
 
 	private static String pem(String bundle, String store) {
@@ -90,7 +128,9 @@ record BundleFiles(PropertyResolver settings, ResourceLoader resources) {
 	private static @Nullable BundleProblem ofCertificates(KeyFile file) {
 		try {
 			List<X509Certificate> certificates = PemContent.of(file.text()).getCertificates();
-			return file.key().endsWith("keystore.certificate") ? ofChain(file, certificates) : null;
+			BundleProblem dropped = ofDropped(file);
+			return (dropped == null && file.key().endsWith("keystore.certificate")) ? ofChain(file, certificates)
+					: dropped;
 		}
 		catch (RuntimeException ex) {
 			return notPem(file, "CERTIFICATE");

@@ -20,7 +20,7 @@ import org.springframework.core.io.ResourceLoader;
  */
 record KeyFile(String key, String name, String path, byte[] content) {
 
-	private static final int LARGEST = 1024 * 1024;
+	private static final int LARGEST = 64 * 1024 * 1024;
 
 	private static final Pattern CONTENT = Pattern.compile("(?s).*-----BEGIN.*|base64:.*|[A-Za-z0-9+/=\\s]{80,}");
 

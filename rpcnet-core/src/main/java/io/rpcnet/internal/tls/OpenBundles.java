@@ -21,6 +21,8 @@ final class OpenBundles {
 
 	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
+	private final BundleFiles files;
+
 	private final Supplier<RevokedCertificates> revoked;
 
 	/**
@@ -28,7 +30,8 @@ final class OpenBundles {
 	 * @param revoked returns the certificates that all bundles reject; first called when
 	 * a bundle is opened
 	 */
-	OpenBundles(Supplier<RevokedCertificates> revoked) {
+	OpenBundles(BundleFiles files, Supplier<RevokedCertificates> revoked) {
+		this.files = files;
 		this.revoked = revoked;
 	}
 
@@ -84,6 +87,7 @@ final class OpenBundles {
 
 	private TlsMaterial read(String name, SslBundle bundle) {
 		TlsMaterial material = TlsMaterial.of(bundle);
+		this.files.requireAllCertificates(name);
 		material.chains().forEach((chain) -> chain.warnOfDates(name, Instant.now()));
 		return material.rejecting(this.revoked.get());
 	}

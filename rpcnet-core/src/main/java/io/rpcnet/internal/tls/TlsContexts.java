@@ -91,7 +91,7 @@ public final class TlsContexts implements AutoCloseable {
 		this.clientBundle = environment.getProperty(CLIENT_PREFIX + ".bundle");
 		this.development = DevelopmentMode.isEnabled(environment);
 		this.files = new BundleFiles(environment, resources);
-		this.opened = new OpenBundles(SingletonSupplier.of(() -> followRevoked(environment, resources)));
+		this.opened = new OpenBundles(this.files, SingletonSupplier.of(() -> followRevoked(environment, resources)));
 		this.rejections = new RejectionNotifier(listeners);
 		this.updates = new BundleUpdates(this, bundles, reader);
 	}

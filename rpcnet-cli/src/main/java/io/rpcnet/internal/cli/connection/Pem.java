@@ -5,6 +5,7 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.cert.X509Certificate;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import org.springframework.boot.ssl.pem.PemContent;
 
@@ -12,6 +13,10 @@ import org.springframework.boot.ssl.pem.PemContent;
  * Reads certificates and keys from PEM files, as nodes do.
  */
 final class Pem {
+
+	/** A comment, or else the beginning of a certificate, which may be truncated too. */
+	private static final Pattern BEGIN = Pattern
+		.compile("(?m)^\\h*#.*|(-BEGIN [\\w ]*CERTIFICATE-|-BEGIN[\\w ]*\\s*\\z)");
 
 	private final KeyFile file;
 
@@ -34,13 +39,22 @@ final class Pem {
 	 * Return all certificates, in their order.
 	 */
 	List<X509Certificate> certificates() {
+		List<X509Certificate> read;
 		try {
-			return PemContent.of(this.text).getCertificates();
+			read = PemContent.of(this.text).getCertificates();
 		}
 		catch (IllegalArgumentException | IllegalStateException ex) {
 			throw this.file.unusable("contains no certificate in PEM format, or a truncated or corrupt one.",
 					"Check the path, or copy the file again.");
 		}
+		// Spring Boot skips one that is truncated, or that begins in the last line of
+		// another
+		long begun = BEGIN.matcher(this.text).results().filter((match) -> match.group(1) != null).count();
+		if (read.size() < begun) {
+			throw this.file.unusable("begins %d certificates, but only %d can be read.".formatted(begun, read.size()),
+					"Put each '-----BEGIN' and '-----END' on a separate line, and copy a truncated or damaged certificate again.");
+		}
+		return read;
 	}
 
 	/**

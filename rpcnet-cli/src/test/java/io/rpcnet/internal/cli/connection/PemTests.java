@@ -96,6 +96,16 @@ class PemTests {
 	}
 
 	@Test
+	void namesTheFileOfACertificateThatWouldBeDropped() throws IOException {
+		String one = this.node.getCertificatePEM();
+		for (String pem : List.of(one.strip() + one, one + one.substring(0, 200), one + one.substring(0, 14))) {
+			assertFails(new Pem(file(pem.getBytes(), null))::certificates, "file begins 2 certificates, but only 1");
+		}
+		assertThat(new Pem(file((one + one.replaceAll("(?m)^", "# ") + one).getBytes(), null)).certificates())
+			.hasSize(2);
+	}
+
+	@Test
 	void readsEncryptedKeyOnlyWithItsPassword() throws Exception {
 		byte[] encrypted = encrypt(this.key);
 		PublicKey owner = this.node.getKeyPair().getPublic();

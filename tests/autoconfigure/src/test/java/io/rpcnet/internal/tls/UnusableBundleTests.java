@@ -9,6 +9,7 @@ import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
@@ -80,6 +81,31 @@ class UnusableBundleTests {
 		write("cert.pem", "\uFEFFsubject=CN = node\n" + node.getCertificatePathPEM().replace("\n", end));
 		write("key.pem", "Bag Attributes\n" + node.getPrivateKeyPEM().replace("\n", end));
 		assertThat(failure(ClientAuth.REQUIRE, pem())).isNull();
+	}
+
+	@Test
+	void certificateThatWouldBeDropped() throws IOException {
+		String one = authority.authorityPem();
+		String other = new TestCertificates().authorityPem();
+		for (String pem : List.of(one.strip() + other, one + other.substring(0, 200),
+				other.substring(0, 200) + "\n" + one, one + other.substring(0, 14),
+				one + other.replaceAll("(?s).", "$0\0"))) {
+			write("ca.pem", pem);
+			assertThat(failure(null, pem())).hasMessageContainingAll(this.trusted.toString(),
+					"begins 2 certificates, but only 1");
+		}
+		write("ca.pem", one);
+		write("cert.pem", node.getCertificatePEM().strip() + one);
+		assertThat(failure(null, pem())).hasMessageContainingAll(this.certificate.toString(), "begins 2 certificates");
+	}
+
+	@Test
+	void commentsOtherSectionsAndOtherBundlesAreNoDroppedCertificates() throws IOException {
+		String one = authority.authorityPem();
+		write("ca.pem", one + one.replaceAll("(?m)^", "# ") + node.getPrivateKeyPEM() + one.strip());
+		List<String> settings = new ArrayList<>(List.of(pem()));
+		settings.add("pem.web.truststore.certificate=" + write("web.pem", one.strip() + one));
+		assertThat(failure(ClientAuth.REQUIRE, settings.toArray(String[]::new))).isNull();
 	}
 
 	@Test

@@ -165,6 +165,17 @@ class BundleUpdatesTests {
 		assertThat(certificate()).isEqualTo(before);
 	}
 
+	@Test
+	@Tag("slow")
+	void whenAnAuthorityWouldBeDroppedThenTheOldOnesStay() throws Exception {
+		Files.writeString(this.files.resolve("ca.pem"),
+				new TestCertificates().authorityPem().strip() + this.authority.authorityPem());
+		Update update = reload().get(0);
+		assertThat(update.result()).isEqualTo(Result.REFUSED);
+		assertThat(update.problem()).contains("ca.pem", "begins 2 certificates");
+		assertThat(serial("cluster")).isNotNull();
+	}
+
 	private ChainCertificate certificate() {
 		return this.application.getBean(TlsContexts.class).certificates().get(0);
 	}
