@@ -44,7 +44,9 @@
  * <p>
  * In plain-text logs, RpcNet escapes line breaks, terminal escape sequences and
  * bidirectional control characters. If an exception's message contains such characters,
- * RpcNet logs a substitute exception with the escaped message and the same stack trace.
+ * RpcNet logs a copy with the escaped message and the same class and stack trace. In a
+ * native image, or if the class computes a message that cannot be escaped, the copy has
+ * another class, and its message names the original one.
  * <h2 id="actuator-endpoint">Actuator endpoint</h2>
  * <h3>Fields of the views</h3>
  * <p>

@@ -1,9 +1,13 @@
 package io.rpcnet.internal.log;
 
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Modifier;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Escapes text from outside for plain log lines. Line breaks, escape sequences and
@@ -77,27 +81,89 @@ public final class Printable {
 	 * Escape the messages of an exception and its causes for the log.
 	 * @param thrown the exception
 	 * @return the same exception if all messages are printable, otherwise a copy with the
-	 * same stack traces
+	 * same stack traces, and if possible with the same classes
 	 */
 	public static Throwable thrown(Throwable thrown) {
 		return (plain && !Causes.of(thrown).map(Throwable::toString).allMatch(Printable::isPrintable))
-				? new Shown(thrown, Causes.MAX_DEPTH) : thrown;
+				? copy(thrown, Causes.MAX_DEPTH) : thrown;
 	}
 
+	private static Throwable copy(Throwable thrown, int depth) {
+		Throwable next = (depth > 0) ? thrown.getCause() : null;
+		Throwable cause = (next != null) ? copy(next, depth - 1) : null;
+		Throwable copy = Objects.requireNonNullElseGet(OwnClass.copy(thrown, cause),
+				() -> new Shown(text(thrown), cause));
+		copy.setStackTrace(thrown.getStackTrace());
+		if (depth > 0) {
+			Stream.of(thrown.getSuppressed()).forEach((suppressed) -> copy.addSuppressed(copy(suppressed, 0)));
+		}
+		return copy;
+	}
+
+	/**
+	 * Copies an exception as an instance of its own class. A structured file gets the
+	 * same exception as a plain console, and reports that class as the type of the error.
+	 */
+	private static final class OwnClass extends ClassValue<Constructor<?>> {
+
+		private static final OwnClass CONSTRUCTORS = new OwnClass();
+
+		// As in deserialization, the class's own constructors do not run. A direct
+		// reference to the factory causes a warning that cannot be suppressed
+		@Override
+		protected Constructor<?> computeValue(Class<?> type) {
+			try {
+				Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+				return (Constructor<?>) factory
+					.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+					.invoke(factory.getMethod("getReflectionFactory").invoke(null), type,
+							Throwable.class.getConstructor(String.class, Throwable.class));
+			}
+			catch (ReflectiveOperationException ex) {
+				throw new IllegalStateException(ex);
+			}
+		}
+
+		/**
+		 * Return a copy that shows exactly the escaped text, or null if there is none.
+		 */
+		private static @Nullable Throwable copy(Throwable thrown, @Nullable Throwable cause) {
+			// Some classes add their fields to the message, and others return only those
+			Throwable copy = copy(thrown, cause, false);
+			return (copy != null) ? copy : copy(thrown, cause, true);
+		}
+
+		private static @Nullable Throwable copy(Throwable thrown, @Nullable Throwable cause, boolean withFields) {
+			try {
+				String message = (thrown.getMessage() != null) ? text(thrown.getMessage()) : null;
+				Throwable copy = (Throwable) CONSTRUCTORS.get(thrown.getClass()).newInstance(message, cause);
+				if (withFields) {
+					ReflectionUtils.doWithFields(thrown.getClass(), (field) -> {
+						Object value = field.get(thrown);
+						field.set(copy, (value instanceof String string) ? text(string) : value);
+					}, (field) -> !Modifier.isStatic(field.getModifiers())
+							&& field.getDeclaringClass() != Throwable.class && field.trySetAccessible());
+				}
+				boolean same = Objects.equals(copy.getMessage(), message) && copy.toString().equals(text(thrown))
+						&& copy.getCause() == cause;
+				return same ? copy : null;
+			}
+			// A native image has no such constructors, and a method may need a missing
+			// field
+			catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
+				return null;
+			}
+		}
+
+	}
+
+	/** Stands for an exception that cannot be copied, and names it in its message. */
 	private static final class Shown extends Exception {
 
 		private static final long serialVersionUID = 1L;
 
-		private Shown(Throwable thrown, int depth) {
-			super(text(thrown), shown(thrown.getCause(), depth));
-			setStackTrace(thrown.getStackTrace());
-			if (depth > 0) {
-				Stream.of(thrown.getSuppressed()).forEach((suppressed) -> addSuppressed(new Shown(suppressed, 0)));
-			}
-		}
-
-		private static @Nullable Shown shown(@Nullable Throwable cause, int depth) {
-			return (cause != null && depth > 0) ? new Shown(cause, depth - 1) : null;
+		private Shown(String text, @Nullable Throwable cause) {
+			super(text, cause);
 		}
 
 	}

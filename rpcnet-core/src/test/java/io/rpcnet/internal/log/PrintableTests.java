@@ -1,11 +1,19 @@
 package io.rpcnet.internal.log;
 
+import java.net.URISyntaxException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.stream.Stream;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * Tests for {@link Printable}.
@@ -33,23 +41,62 @@ class PrintableTests {
 	}
 
 	@Test
-	void exceptionIsNamedWithItsCausesAndStackTraces() {
+	void copyHasTheClassesCausesAndStackTraces() {
 		Exception cause = new IllegalArgumentException("a\nb");
 		Exception thrown = new IllegalStateException("fine", cause);
 		thrown.addSuppressed(new IllegalStateException("c\nd"));
-		assertThat(Printable.thrown(thrown)).hasMessage("java.lang.IllegalStateException: fine")
-			.hasRootCauseMessage("java.lang.IllegalArgumentException: a\\nb")
+		assertThat(Printable.thrown(thrown)).hasToString("java.lang.IllegalStateException: fine")
+			.satisfies((shown) -> assertThat(shown.getCause()).hasToString("java.lang.IllegalArgumentException: a\\nb"))
 			.satisfies((shown) -> assertThat(shown.getStackTrace()).isEqualTo(thrown.getStackTrace()))
 			.satisfies((shown) -> assertThat(shown.getSuppressed()[0])
-				.hasMessage("java.lang.IllegalStateException: c\\nd"));
+				.hasToString("java.lang.IllegalStateException: c\\nd"));
 		Exception printable = new IllegalStateException("fine", new IllegalArgumentException());
 		assertThat(Printable.thrown(printable)).isSameAs(printable);
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	void copyKeepsAClassThatBuildsItsMessage(Throwable thrown) {
+		String message = thrown.getMessage();
+		assertThat(Printable.thrown(thrown)).hasSameClassAs(thrown).hasMessage(message.replace("\n", "\\n"));
+		assertThat(thrown).hasMessage(message);
+	}
+
+	static Stream<Throwable> copyKeepsAClassThatBuildsItsMessage() {
+		return Stream.of(catchThrowable(() -> JsonMapper.shared().readTree("{")), new SQLException("a\nb", "23505"),
+				new ResponseException("a\nb", 7));
+	}
+
+	@Test
+	void whenCopyWouldShowOtherTextThenItsSubstituteNamesTheClass() {
+		assertThat(Printable.thrown(new URISyntaxException("a\nb", "Illegal")))
+			.hasMessage("java.net.URISyntaxException: Illegal: a\\nb");
+		assertThat(Printable.thrown(new ResponseException(List.of("a\nb"), 7)))
+			.hasMessageEndingWith("ResponseException: 7: [a\\nb]");
 	}
 
 	@Test
 	void whenLogIsStructuredThenNothingIsEscaped() {
 		Printable.useStructured(true);
 		assertThat(Printable.text("a\nb")).isEqualTo("a\nb");
+	}
+
+	private static final class ResponseException extends RuntimeException {
+
+		private final transient Object body;
+
+		private final int code;
+
+		private ResponseException(Object body, int code) {
+			this.body = body;
+			this.code = code;
+		}
+
+		@Override
+		public String getMessage() {
+			return this.code + ": " + this.body;
+		}
+
 	}
 
 }

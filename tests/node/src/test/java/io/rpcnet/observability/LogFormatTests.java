@@ -1,6 +1,10 @@
 package io.rpcnet.observability;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -45,7 +49,10 @@ class LogFormatTests {
 	@AfterEach
 	void stop() {
 		// Boot leaves the format to all applications that start later in this process
-		System.clearProperty(LoggingSystemProperty.CONSOLE_STRUCTURED_FORMAT.getEnvironmentVariableName());
+		Stream
+			.of(LoggingSystemProperty.CONSOLE_STRUCTURED_FORMAT, LoggingSystemProperty.FILE_STRUCTURED_FORMAT,
+					LoggingSystemProperty.LOG_FILE)
+			.forEach((property) -> System.clearProperty(property.getEnvironmentVariableName()));
 	}
 
 	private Remote start(String... arguments) {
@@ -98,6 +105,19 @@ class LogFormatTests {
 		start("--logging.structured.format.console=ecs").fail().onErrorComplete().block(SOON);
 		assertThat(JsonMapper.shared().readTree(await(output, "31msecond")).at("/error/message").asString())
 			.isEqualTo("first\n\u001b[31msecond");
+	}
+
+	@Test
+	void structuredFileBesideAPlainConsoleHasTheClassOfWhatIsThrown(CapturedOutput output) throws IOException {
+		Path file = this.nodes.newDirectory().resolve("log.json");
+		start("--logging.structured.format.file=ecs", "--logging.file.name=" + file).fail()
+			.onErrorComplete()
+			.block(SOON);
+		assertThat(output).contains("IllegalStateException: first\\n\\u001B[31msecond").doesNotContain("\u001b[31m");
+		assertThat(Files.readAllLines(file)).filteredOn((line) -> line.contains("31msecond"))
+			.isNotEmpty()
+			.allSatisfy((line) -> assertThat(JsonMapper.shared().readTree(line).at("/error/type").asString())
+				.isEqualTo("java.lang.IllegalStateException"));
 	}
 
 	private static String await(CapturedOutput output, String text) {
