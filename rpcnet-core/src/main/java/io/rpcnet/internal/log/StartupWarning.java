@@ -222,10 +222,12 @@ public enum StartupWarning {
 	MERGED_CLIENTS,
 
 	/**
-	 * Error: a method has an access rule in only one of the contracts that declare it, or
-	 * its annotation of Spring Security is not enforced.
+	 * Error: a method has an access rule in only one of the contracts that declare it,
+	 * its annotation of Spring Security is not enforced, or a controller exports it with
+	 * neither a request mapping nor its own rule.
 	 * <p>
-	 * Fix: Add {@code @RequiresPermission} or {@code @EnableMethodSecurity}.
+	 * Fix: Add {@code @RequiresPermission} to the method, or add
+	 * {@code @EnableMethodSecurity}.
 	 */
 	MISSING_ACCESS_RULE,
 

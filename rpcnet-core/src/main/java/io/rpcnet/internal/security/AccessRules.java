@@ -37,7 +37,7 @@ public final class AccessRules {
 
 	private final boolean secured;
 
-	private final BiConsumer<Decisions, SecurityProperties> check;
+	private final BiConsumer<Decisions, RuleSettings> check;
 
 	private Supplier<List<ExportedContract>> exported = List::of;
 
@@ -54,7 +54,7 @@ public final class AccessRules {
 	 * @param check reports rules that are not sufficient
 	 */
 	public AccessRules(RuleSettings settings, Predicate<String> behindFilterChain, boolean secured,
-			BiConsumer<Decisions, SecurityProperties> check) {
+			BiConsumer<Decisions, RuleSettings> check) {
 		this.settings = settings;
 		this.behindFilterChain = behindFilterChain;
 		this.secured = secured;
@@ -89,7 +89,7 @@ public final class AccessRules {
 		services.forEach((service) -> explicit.put(service.contract(), rules(settings, service)));
 		Decisions decided = new Decisions(services, explicit,
 				defaultRule(settings.properties(), explicit.values().stream().anyMatch((rules) -> !rules.isEmpty())));
-		this.check.accept(decided, settings.properties());
+		this.check.accept(decided, settings);
 		return decided;
 	}
 

@@ -51,6 +51,11 @@ public record RuleSettings(SecurityProperties properties, Supplier<Map<String, S
 		}
 	}
 
+	/** Return whether a property or an annotation sets a rule for this very method. */
+	public boolean hasOwnRule(ExportedContract service, ContractMethod method) {
+		return of(service.contract(), method) != null || new AnnotatedRules(service).ofMethod(method) != null;
+	}
+
 	@Nullable AccessRule of(Contract contract) {
 		SecurityProperties.Contract set = find(contract);
 		return (set != null) ? rule(set.permissions()) : null;

@@ -26,10 +26,12 @@ import org.springframework.security.authorization.method.AuthorizationManagerBef
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.server.resource.authentication.JwtAuthenticationToken;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcService;
+import io.rpcnet.WarningItems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -92,6 +94,29 @@ class ExportedControllerTests {
 		assertThatNoException().isThrownBy(() -> start(Shop.class, decision));
 	}
 
+	@Test
+	void ruleOfAControllerDoesNotCoverItsMethodsWithoutAMapping() {
+		assertThatRuntimeException().isThrownBy(() -> start(ArticleController.class))
+			.satisfies((failure) -> WarningItems.assertReported(failure.getCause().getMessage(), """
+					!Articles/remove  no request mapping
+					!Articles/clear   no request mapping
+					"""));
+	}
+
+	@Test
+	@Tag("slow")
+	void methodWithoutAMappingMayHaveARuleInThePropertiesOrBeAcknowledged() {
+		assertThatNoException().isThrownBy(() -> start(ArticleController.class,
+				"--rpcnet.security.contracts.Articles.methods.remove.permissions=write",
+				"--rpcnet.warnings.ignore=missing-access-rule:Articles/clear"));
+	}
+
+	@Test
+	@Tag("slow")
+	void methodWithoutAMappingMayBeDeniedByDefault() {
+		assertThatNoException().isThrownBy(() -> start(UnruledArticles.class, "--rpcnet.security.default-rule=deny"));
+	}
+
 	private static void start(Class<?> application, String... arguments) {
 		new SpringApplicationBuilder(application)
 			.properties("server.address=127.0.0.1", "server.port=0", "rpcnet.server.address=127.0.0.1",
@@ -103,6 +128,7 @@ class ExportedControllerTests {
 
 	interface Orders {
 
+		@GetMapping("/count")
 		int count();
 
 	}
@@ -205,10 +231,68 @@ class ExportedControllerTests {
 
 	}
 
+	interface Articles {
+
+		@GetMapping("/articles")
+		void list();
+
+		void remove();
+
+		void clear();
+
+		@RequiresPermission("write")
+		void add();
+
+		@PreAuthorize("hasRole('CLERK')")
+		void rename();
+
+	}
+
+	@RpcService
+	@RestController
+	@EnableMethodSecurity
+	@EnableAutoConfiguration
+	static class UnruledArticles implements Articles {
+
+		@Override
+		public void list() {
+		}
+
+		@Override
+		public void remove() {
+		}
+
+		@Override
+		public void clear() {
+		}
+
+		@Override
+		public void add() {
+		}
+
+		@Override
+		public void rename() {
+		}
+
+	}
+
+	@RpcService
+	@RequiresPermission("read")
+	@PreAuthorize("isAuthenticated()")
+	static class ArticleController extends UnruledArticles {
+
+		@Override
+		public void clear() {
+		}
+
+	}
+
 	interface Refunds {
 
+		@GetMapping("/open")
 		int open();
 
+		@GetMapping("/closed")
 		int closed();
 
 	}

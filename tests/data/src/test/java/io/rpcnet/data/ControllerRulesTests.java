@@ -210,8 +210,10 @@ class ControllerRulesTests {
 		@PostMapping("/fail")
 		void fail(@RequestParam int status);
 
+		@PostMapping("/round")
 		int round(@RequestParam(defaultValue = "many") Integer digits);
 
+		@PostMapping("/pay")
 		String pay(Refund refund);
 
 	}

@@ -73,7 +73,8 @@ class CallerSignatureCallTests {
 
 	@BeforeAll
 	static void start() {
-		ConfigurableApplicationContext bank = nodes.start(BankService.class);
+		ConfigurableApplicationContext bank = nodes.start(BankService.class,
+				"--rpcnet.warnings.ignore=missing-access-rule");
 		bankAddress = address(bank);
 		nodes.join("bank", bank, Map.of(), "Accounts");
 		nodes.join("forum", nodes.start(ForumService.class), Map.of(), "Accounts");

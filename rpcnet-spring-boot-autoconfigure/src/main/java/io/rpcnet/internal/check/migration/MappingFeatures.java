@@ -1,6 +1,5 @@
 package io.rpcnet.internal.check.migration;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Set;
@@ -9,16 +8,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import org.springframework.core.annotation.MergedAnnotation;
-import org.springframework.core.annotation.MergedAnnotations;
+
+import io.rpcnet.internal.check.RequestMappings;
 
 /**
  * Finds the attributes of request mappings that do more than address a method. A client
  * sends their headers, and a controller requires them.
  */
 final class MappingFeatures {
-
-	private static final Set<String> MAPPINGS = Set.of("org.springframework.web.bind.annotation.RequestMapping",
-			"org.springframework.web.service.annotation.HttpExchange");
 
 	private static final Set<String> HARMLESS = Set.of("name", "value", "path", "url", "method", "consumes", "produces",
 			"contentType", "accept");
@@ -32,10 +29,6 @@ final class MappingFeatures {
 	private MappingFeatures() {
 	}
 
-	static boolean isMapped(Method method) {
-		return mappings(method).findAny().isPresent();
-	}
-
 	/** Check a type and its methods, given the replacement of each attribute. */
 	static Stream<Difference> of(String scope, Class<?> type, Stream<Method> methods,
 			Function<String, Replacement> replacements) {
@@ -45,7 +38,8 @@ final class MappingFeatures {
 
 	private static Stream<Difference> of(String scope, String name, AnnotatedElement element,
 			Function<String, Replacement> replacements) {
-		return mappings(element).flatMap((mapping) -> attributes(mapping, HARMLESS))
+		return RequestMappings.of(element)
+			.flatMap((mapping) -> attributes(mapping, HARMLESS))
 			.map((attribute) -> Difference.lost(scope, name + "." + attribute,
 					"'%s' in the mapping of '%s'".formatted(attribute, name), replacements.apply(attribute)));
 	}
@@ -65,7 +59,7 @@ final class MappingFeatures {
 	}
 
 	private static Stream<String> paths(Class<?> type, Method method) {
-		return Stream.concat(mappings(type), mappings(method))
+		return Stream.concat(RequestMappings.of(type), RequestMappings.of(method))
 			.flatMap((mapping) -> mapping.getValue("value").stream())
 			// One annotation has a string, and the other an array
 			.flatMap((value) -> (value instanceof String[] paths) ? Stream.of(paths) : Stream.of(value.toString()));
@@ -74,12 +68,6 @@ final class MappingFeatures {
 	/** Return the names of the attributes that are set, except the harmless ones. */
 	static Stream<String> attributes(MergedAnnotation<?> annotation, Set<String> harmless) {
 		return annotation.filterDefaultValues().asMap().keySet().stream().filter((name) -> !harmless.contains(name));
-	}
-
-	private static Stream<MergedAnnotation<Annotation>> mappings(AnnotatedElement element) {
-		return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-			.stream()
-			.filter((annotation) -> MAPPINGS.contains(annotation.getType().getName()));
 	}
 
 }

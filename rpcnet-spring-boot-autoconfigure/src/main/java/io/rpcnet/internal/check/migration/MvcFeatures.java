@@ -18,6 +18,7 @@ import org.springframework.web.servlet.handler.WebRequestHandlerInterceptorAdapt
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerAdapter;
 import org.springframework.web.servlet.mvc.method.annotation.RequestMappingHandlerMapping;
 
+import io.rpcnet.internal.check.RequestMappings;
 import io.rpcnet.internal.contract.ContractMethod;
 
 /**
@@ -85,7 +86,7 @@ record MvcFeatures(List<BeanOrigin> beans) {
 		List<Difference> found = new ArrayList<>();
 		for (ContractMethod method : controller.contract().methods()) {
 			HandlerMethod handler = new HandlerMethod(controller.bean(), method.handler(controller.type()));
-			if (!MappingFeatures.isMapped(handler.getMethod())) {
+			if (!RequestMappings.isMapped(handler.getMethod())) {
 				continue;
 			}
 			for (ContractMethod.Parameter value : method.values()) {

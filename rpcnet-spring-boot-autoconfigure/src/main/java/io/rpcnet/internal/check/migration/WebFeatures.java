@@ -14,6 +14,8 @@ import org.springframework.util.PatternMatchUtils;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.method.HandlerMethod;
 
+import io.rpcnet.internal.check.RequestMappings;
+
 /**
  * Finds the beans, configurers and mappings that affect requests to controllers, in
  * Spring MVC and WebFlux.
@@ -92,7 +94,7 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 	// Spring excludes a @Validated controller, whose proxy also validates for RPC calls
 	private static Stream<Difference> results(ExportedController controller) {
 		List<String> validated = controller.handlers()
-			.filter((handler) -> handler.getReturnType() != void.class && MappingFeatures.isMapped(handler)
+			.filter((handler) -> handler.getReturnType() != void.class && RequestMappings.isMapped(handler)
 					&& new HandlerMethod(controller.bean(), handler).createWithValidateFlags()
 						.shouldValidateReturnValue())
 			.map(Method::getName)

@@ -129,6 +129,12 @@ public record MethodSecurity(boolean reactive, boolean enabled, List<String> enf
 				&& this.enforced.stream().anyMatch((annotation) -> has(handler, annotation));
 	}
 
+	/** Return whether the method itself has an enforced annotation, not its class. */
+	boolean hasOwnRule(ContractMethod method, Class<?> service) {
+		return authorizes(method, service)
+				&& this.enforced.stream().anyMatch(annotations(method.handler(service))::isPresent);
+	}
+
 	/**
 	 * Return whether a method has an annotation that would reject callers, but cannot.
 	 */
@@ -154,7 +160,7 @@ public record MethodSecurity(boolean reactive, boolean enabled, List<String> enf
 			.anyMatch((found) -> EXPRESSIONS.stream().anyMatch(found::isPresent));
 	}
 
-	private static MergedAnnotations annotations(AnnotatedElement element) {
+	static MergedAnnotations annotations(AnnotatedElement element) {
 		return MergedAnnotations.from(element, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY);
 	}
 

@@ -46,6 +46,7 @@ class LibraryController implements Library {
 	}
 
 	@Override
+	@PostMapping("/maybe")
 	public Optional<Book> maybe(long id) {
 		return this.books.findById(id);
 	}
@@ -64,6 +65,7 @@ class LibraryController implements Library {
 	}
 
 	@Override
+	@PostMapping("/summaries")
 	public Page<Book> summaries(Pageable request) {
 		return page(request);
 	}
@@ -111,16 +113,19 @@ class LibraryController implements Library {
 	}
 
 	@Override
+	@PostMapping("/reserve")
 	public void reserve(long id) throws ReservedException {
 		throw new ReservedException(book(id).getTopics());
 	}
 
 	@Override
+	@PostMapping("/stream")
 	public Flux<Book> stream() {
 		return Flux.empty();
 	}
 
 	@Override
+	@PostMapping("/stream-titles")
 	public Flux<Title> streamTitles() {
 		return Flux.empty();
 	}
