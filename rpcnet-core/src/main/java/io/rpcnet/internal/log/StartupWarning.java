@@ -57,8 +57,8 @@ public enum StartupWarning {
 	/**
 	 * A service relies on something that does not apply to RPC calls, such as an
 	 * {@code @ExceptionHandler}, a servlet filter, a gRPC interceptor or a Dubbo filter.
-	 * An error if RPC calls to a controller skip a filter, an interceptor, body advice, a
-	 * binder or an argument resolver.
+	 * An error if a call can select other data, another handler or another caller without
+	 * a visible failure.
 	 * <p>
 	 * Fix: Add the replacement that the message names, such as an
 	 * {@code RpcExceptionMapper} or an {@code RpcServerInterceptor}, and then ignore the
@@ -123,7 +123,9 @@ public enum StartupWarning {
 
 	/**
 	 * An option or extension of an HTTP client does not apply to its RPC calls. An error
-	 * for interceptors, default headers and unknown extensions.
+	 * if a call can select other data, another handler or another caller without a
+	 * visible failure, as with interceptors, default headers, API versions and unknown
+	 * extensions.
 	 * <p>
 	 * Fix: Add the replacement that the message names, and then ignore the finding.
 	 */

@@ -16,6 +16,7 @@ import org.springframework.aop.aspectj.AspectJPrecedenceInformation;
 import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedObject;
+import org.springframework.core.annotation.MergedAnnotations;
 
 import io.rpcnet.internal.contract.Contract;
 
@@ -65,8 +66,17 @@ record AspectFeatures(List<BeanOrigin> beans, List<ExportedController> controlle
 	private Stream<Difference> scoped() {
 		return this.controllers.stream()
 			.filter((controller) -> controller.bean() instanceof ScopedObject)
-			.map((controller) -> Difference.unchecked(controller.scope(), "aspects",
-					"any aspect of this scoped controller", Replacement.ASPECT));
+			.map((controller) -> Difference
+				.unchecked(controller.scope(), "aspects", "any aspect of this scoped controller", Replacement.ASPECT)
+				.warningIf(this.beans.stream().noneMatch(this::isOwnAspect)));
+	}
+
+	// Method security has advisors that most applications never use
+	private boolean isOwnAspect(BeanOrigin bean) {
+		return (bean.singleton() instanceof Advisor advisor)
+				? !isHarmless(advisor) && !bean.type().getName().startsWith("org.springframework.security.")
+				: MergedAnnotations.from(bean.type()).isPresent("org.aspectj.lang.annotation.Aspect")
+						&& !HarmlessExtensions.contain(bean);
 	}
 
 	private static Stream<Advisor> advisors(@Nullable Object bean) {

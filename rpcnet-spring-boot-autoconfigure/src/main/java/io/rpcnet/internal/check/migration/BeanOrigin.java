@@ -90,6 +90,16 @@ record BeanOrigin(String name, List<Class<?>> types, @Nullable Method factory, @
 		return this.types.stream().anyMatch((type) -> type.getName().equals(className));
 	}
 
+	/** Return a type argument of a supertype, or {@code Object} if it is unknown. */
+	Class<?> generic(Class<?> supertype, int index) {
+		// Only the @Bean method has the type arguments of a lambda
+		Class<?> declared = (this.factory != null)
+				? ResolvableType.forMethodReturnType(this.factory).as(supertype).getGeneric(index).toClass()
+				: Object.class;
+		return (declared != Object.class) ? declared
+				: ResolvableType.forClass(type()).as(supertype).getGeneric(index).toClass();
+	}
+
 	/**
 	 * Describe the bean if it extends a framework, and is not known to be harmless.
 	 * @param extensionPoints selects the supertypes through which the framework uses

@@ -135,8 +135,7 @@ final class ControllerFeatures implements StartupCheck {
 			}
 			else {
 				findings.add(new Finding(StartupWarning.CONTROLLER_FEATURE, subject + "/" + feature.getSimpleName(),
-						(UNTRUSTED.equals(advice) || BINDER.equals(advice)) ? Severity.ERROR : Severity.WARNING,
-						message));
+						MAPPER.equals(advice) ? Severity.WARNING : Severity.ERROR, message));
 			}
 		}
 	}

@@ -77,7 +77,7 @@ final class ControllerParameterFeatures {
 			.orElse("");
 	}
 
-	// Such parameters are common, so one item lists all those of a contract
+	// Such parameters are common, so one warning lists all those of a contract
 	private static Stream<Difference> paths(ExportedController controller) {
 		String places = controller.handlers()
 			.flatMap(ControllerParameterFeatures::parameters)
@@ -88,7 +88,13 @@ final class ControllerParameterFeatures {
 			.collect(Collectors.joining(", "));
 		return places.isEmpty() ? Stream.empty() : Stream.of(new Difference(controller.scope(), "paths",
 				"RPC calls can pass '/' and '..', which HTTP servers can reject in a path variable, to " + places,
-				Replacement.VALIDATION));
+				Replacement.VALIDATION)
+			.warningIf(true));
+	}
+
+	/** Return whether a path variable has a type that does not restrict its text. */
+	static boolean hasTextInPath(Method handler) {
+		return parameters(handler).anyMatch(ControllerParameterFeatures::mayContainPath);
 	}
 
 	private static boolean mayContainPath(MethodParameter parameter) {

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
+import io.rpcnet.internal.check.Finding;
+
 /**
  * One way in which an RPC call differs from the same call over HTTP.
  *
@@ -17,11 +19,16 @@ import org.springframework.util.StringUtils;
  * {@code rpcnet.warnings.ignore}, so it must not change
  * @param finding the sentence that describes it
  * @param replacement what to use instead
+ * @param severity whether the application may start
  */
-record Difference(String scope, String key, String finding, Replacement replacement) {
+record Difference(String scope, String key, String finding, Replacement replacement, Finding.Severity severity) {
 
 	/** The scope of what applies to all clients or controllers. */
 	static final String APPLICATION = "application";
+
+	Difference(String scope, String key, String finding, Replacement replacement) {
+		this(scope, key, finding, replacement, replacement.severity());
+	}
 
 	static Difference lost(String scope, String key, String extension, Replacement replacement) {
 		return new Difference(scope, key, StringUtils.capitalize(extension) + " does not apply to RPC calls",
@@ -58,6 +65,12 @@ record Difference(String scope, String key, String finding, Replacement replacem
 			.stream()
 			.flatMap((each) -> LongStream.rangeClosed(1, each.getValue())
 				.mapToObj((number) -> (number == 1) ? each.getKey() : each.getKey() + "#" + number));
+	}
+
+	/** Reduce this to a warning, if ordinary code has it without a wrong result. */
+	Difference warningIf(boolean ordinary) {
+		return ordinary ? new Difference(this.scope, this.key, this.finding, this.replacement, Finding.Severity.WARNING)
+				: this;
 	}
 
 	String subject() {

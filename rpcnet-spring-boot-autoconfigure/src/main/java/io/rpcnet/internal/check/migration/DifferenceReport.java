@@ -57,7 +57,7 @@ final class DifferenceReport {
 		Map<String, Finding> findings = new LinkedHashMap<>();
 		for (Difference each : this.differences) {
 			findings.putIfAbsent(each.subject(),
-					new Finding(this.warning, each.subject(), each.replacement().severity(), each.text()));
+					new Finding(this.warning, each.subject(), each.severity(), each.text()));
 		}
 		return List.copyOf(findings.values());
 	}

@@ -20,7 +20,7 @@ import org.springframework.util.StringUtils;
 final class HarmlessExtensions {
 
 	private static final String[] FRAMEWORKS = { "org.springframework.*", "jakarta.servlet.*", "feign.*",
-			"io.micrometer.*", "org.springdoc.*", "io.rpcnet.*" };
+			"io.micrometer.*", "io.github.resilience4j.*", "org.springdoc.*", "io.rpcnet.*" };
 
 	private static final Set<String> IMPLEMENTATIONS = namesIn(
 			"""
@@ -91,6 +91,8 @@ final class HarmlessExtensions {
 					AuthorizationManagerBeforeReactiveMethodInterceptor AuthorizationManagerAfterReactiveMethodInterceptor
 					PreFilterAuthorizationMethodInterceptor PostFilterAuthorizationMethodInterceptor
 					PreFilterAuthorizationReactiveMethodInterceptor PostFilterAuthorizationReactiveMethodInterceptor
+					CircuitBreakerAspect RetryAspect RateLimiterAspect BulkheadAspect TimeLimiterAspect
+					JCacheInterceptor AnnotationAwareRetryOperationsInterceptor
 					// The defaults of a gRPC server, except its authentication
 					GrpcServerAutoConfiguration GrpcServerObservationAutoConfiguration GrpcServerSecurityAutoConfiguration
 					GrpcServerHealthAutoConfiguration GrpcServerServicesAutoConfiguration

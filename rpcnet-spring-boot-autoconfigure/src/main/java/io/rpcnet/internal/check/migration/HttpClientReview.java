@@ -3,6 +3,7 @@ package io.rpcnet.internal.check.migration;
 import java.lang.reflect.Parameter;
 import java.net.URI;
 import java.time.LocalDate;
+import java.time.LocalTime;
 import java.time.YearMonth;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,11 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.format.annotation.DateTimeFormat;
+import org.springframework.format.annotation.DateTimeFormat.ISO;
 import org.springframework.util.PatternMatchUtils;
 
 import io.rpcnet.client.RpcClientProperties;
@@ -212,8 +216,10 @@ public final class HttpClientReview implements StartupCheck {
 		Class<?> type = parameter.getType();
 		if (PatternMatchUtils.simpleMatch(CONTROL_PARAMETERS, type.getName())) {
 			String method = parameter.getDeclaringExecutable().getName();
-			return Difference.lost(scope, method + "." + type.getSimpleName(),
-					"the %s parameter of '%s'".formatted(type.getSimpleName(), method), Replacement.CALL_OPTIONS);
+			return Difference
+				.lost(scope, method + "." + type.getSimpleName(),
+						"the %s parameter of '%s'".formatted(type.getSimpleName(), method), Replacement.CALL_OPTIONS)
+				.warningIf(type.getName().startsWith("feign."));
 		}
 		if (type == URI.class && parameter.getAnnotations().length == 0) {
 			return Difference.ofParameter(scope, parameter, "target",
@@ -226,9 +232,16 @@ public final class HttpClientReview implements StartupCheck {
 		}
 		// Over HTTP, a format can drop a part of the value, such as the time of a Date
 		if (!PARSED_EXACTLY.contains(type) && hasAnnotation(parameter, "org.springframework.format.annotation.*")) {
-			return Difference.ofParameter(scope, parameter, "format", "loses its format", Replacement.FORMAT);
+			return Difference.ofParameter(scope, parameter, "format", "loses its format", Replacement.FORMAT)
+				.warningIf(keepsSeconds(parameter));
 		}
 		return null;
+	}
+
+	private static boolean keepsSeconds(Parameter parameter) {
+		DateTimeFormat format = AnnotatedElementUtils.findMergedAnnotation(parameter, DateTimeFormat.class);
+		return format != null && (format.iso() == ISO.DATE_TIME || format.pattern().contains("ss")
+				|| (format.iso() == ISO.TIME && parameter.getType() == LocalTime.class));
 	}
 
 	private static boolean hasAnnotation(Parameter parameter, String... patterns) {

@@ -47,8 +47,10 @@ final class MappingFeatures {
 	/** Find the regular expressions that restrict the path variables of a handler. */
 	static Stream<Difference> patterns(String scope, Class<?> type, Method handler) {
 		return paths(type, handler).filter(RESTRICTED_VARIABLE.asPredicate())
-			.map((path) -> Difference.lost(scope, handler.getName() + ".path",
-					"the pattern in the path of '%s'".formatted(handler.getName()), Replacement.VALIDATION));
+			.map((path) -> Difference
+				.lost(scope, handler.getName() + ".path",
+						"the pattern in the path of '%s'".formatted(handler.getName()), Replacement.VALIDATION)
+				.warningIf(!ControllerParameterFeatures.hasTextInPath(handler)));
 	}
 
 	/** Find a query with fixed values in the path of a client's method. */

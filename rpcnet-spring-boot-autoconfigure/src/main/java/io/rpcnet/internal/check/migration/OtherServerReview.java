@@ -1,9 +1,13 @@
 package io.rpcnet.internal.check.migration;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.ResolvableType;
 
 import io.rpcnet.internal.check.ApplicationView;
 import io.rpcnet.internal.check.Finding;
@@ -49,7 +53,8 @@ record OtherServerReview(String protocol, String serviceType, Set<String> extens
 		DifferenceReport report = new DifferenceReport(StartupWarning.CONTROLLER_FEATURE, Replacement.GRPC_INTERCEPTOR);
 		Supplier<List<BeanOrigin>> application = new Lazy<>(() -> BeanOrigin.includingAncestors(view.beans()));
 		report.inspect(Difference.APPLICATION, "interceptors", () -> interceptors(application.get()));
-		report.inspect(Difference.APPLICATION, "services", () -> accessRules(restricted, application.get()));
+		report.inspect(Difference.APPLICATION, "services",
+				() -> accessRules(restricted, application.get(), view.beans()));
 		return report.findings();
 	}
 
@@ -59,16 +64,39 @@ record OtherServerReview(String protocol, String serviceType, Set<String> extens
 					(type) -> this.extensionTypes.contains(type.getName()), Replacement.GRPC_INTERCEPTOR));
 	}
 
-	// Any service may reach the bean, because Spring does not record lazy lookups
-	private Stream<Difference> accessRules(Stream<Contract> restricted, List<BeanOrigin> application) {
+	// A service without a dependency on the bean may still look it up, so it gets a
+	// warning
+	private Stream<Difference> accessRules(Stream<Contract> restricted, List<BeanOrigin> application,
+			ConfigurableListableBeanFactory beans) {
 		List<String> services = application.stream()
 			.filter((bean) -> bean.is(this.serviceType) && !HarmlessExtensions.contain(bean))
 			.map(BeanOrigin::name)
 			.toList();
 		String finding = "Its access rules, such as @RequiresPermission, do not apply to calls through the %s services %s"
 			.formatted(this.protocol, services);
-		return services.isEmpty() ? Stream.empty() : restricted.map((contract) -> new Difference(contract.name(),
-				this.protocol + ".access-rules", finding, Replacement.OTHER_SERVER_RULES));
+		Set<String> used = new HashSet<>();
+		services.forEach((service) -> addDependencies(service, beans, used));
+		return services.isEmpty() ? Stream.empty()
+				: restricted.map((contract) -> new Difference(contract.name(), this.protocol + ".access-rules", finding,
+						Replacement.OTHER_SERVER_RULES)
+					.warningIf(application.stream()
+						.noneMatch((bean) -> used.contains(bean.name()) && isOrHas(bean, contract.type()))));
+	}
+
+	private static void addDependencies(String bean, ConfigurableListableBeanFactory beans, Set<String> found) {
+		if (found.add(bean)) {
+			Stream.of(beans.getDependenciesForBean(bean)).forEach((each) -> addDependencies(each, beans, found));
+		}
+	}
+
+	// A field also shows a dependency with @Lazy or an ObjectProvider
+	private static boolean isOrHas(BeanOrigin bean, Class<?> contract) {
+		return bean.is(contract) || bean.types()
+			.stream()
+			.flatMap((type) -> Stream.of(type.getDeclaredFields()))
+			.map(ResolvableType::forField)
+			.anyMatch((type) -> contract.isAssignableFrom(type.toClass())
+					|| contract.isAssignableFrom(type.getGeneric().toClass()));
 	}
 
 }

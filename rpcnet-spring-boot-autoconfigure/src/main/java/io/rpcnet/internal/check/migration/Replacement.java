@@ -46,9 +46,7 @@ enum Replacement {
 
 	QUERY("Pass the value as an argument", ""),
 
-	VALIDATION("Restrict and validate the arguments with constraints, or in the handler", ""),
-
-	BINDER("Restrict and validate the arguments with constraints, or in the handler",
+	VALIDATION("Restrict and validate the arguments with constraints, or in the handler",
 			"InitBinder RequestBodyAdvice WebBindingInitializer getValidator"),
 
 	HEADERS("Send its values with an RpcCallLocal, unless the call's token already replaces them", """
@@ -94,9 +92,12 @@ enum Replacement {
 	SERIALIZATION("If it changes values, do the same with an RpcMapperCustomizer", """
 			Encoder Decoder QueryMapEncoder FeignFormatterRegistrar HttpMessageConverterCustomizer
 			HttpMessageConverter ClientHttpMessageConvertersCustomizer ServerHttpMessageConvertersCustomizer
-			CodecCustomizer Converter GenericConverter ConverterFactory Formatter encoder decoder query-map-encoder
-			addFormatters configureMessageConverters extendMessageConverters configureHttpMessageCodecs
+			CodecCustomizer encoder decoder query-map-encoder
+			configureMessageConverters extendMessageConverters configureHttpMessageCodecs
 			"""),
+
+	CONVERTER("If it changes or looks up values, do the same in the handler",
+			"Converter GenericConverter ConverterFactory Formatter addFormatters"),
 
 	TIME_ZONE(
 			"They use UTC. If the other side expects a local time, set 'rpcnet.serialization.time-zone' on both sides",
@@ -106,7 +107,9 @@ enum Replacement {
 
 	VERSION("Use @RpcContract(version)", "ApiVersionResolver configureApiVersioning apiversion version"),
 
-	ROUTING("Select nodes by their tags or zones", "configurations zone hint sticky-session subset health-check"),
+	ROUTING("Select nodes by their tags or zones", "hint sticky-session"),
+
+	BALANCING("Select nodes by their tags or zones", "configurations zone subset health-check"),
 
 	TARGET("Set the 'addresses' of the contract, or select nodes by their tags", ""),
 
@@ -137,14 +140,18 @@ enum Replacement {
 
 	/**
 	 * Return whether the application must replace or acknowledge the difference before it
-	 * starts. That applies if RPC calls skip code or values of HTTP calls unnoticed.
+	 * starts. It must if a call can select other data, another handler or another caller
+	 * without a visible failure, so only what cannot is listed.
 	 */
 	Finding.Severity severity() {
 		return switch (this) {
-			case URL_RULES, FILTER, ARGUMENT, ORDER, QUERY, BINDER, HEADERS, RESULT, RESULT_VALIDATION, STATUS, TARGET,
-					CLIENT_INTERCEPTOR, SERVER_INTERCEPTOR ->
-				Finding.Severity.ERROR;
-			default -> Finding.Severity.WARNING;
+			// The call fails visibly, or fails in another way than over HTTP
+			case POSITION, REQUEST, TLS, SERVER_ERRORS, CLIENT_ERRORS, EXCEPTION_TYPE, FALLBACK, CIRCUIT_BREAKER,
+					TIMEOUT, RETRY ->
+				Finding.Severity.WARNING;
+			// The same values reach the same handler
+			case SERIALIZATION, TIME_ZONE, BALANCING, CLIENT_BEAN -> Finding.Severity.WARNING;
+			default -> Finding.Severity.ERROR;
 		};
 	}
 

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.util.ClassUtils;
@@ -44,9 +43,11 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 			"org.springframework.boot.web.server.WebServerFactoryCustomizer",
 			"org.springframework.boot.tomcat.TomcatContextCustomizer");
 
-	private static final Set<String> CONFIGURERS = Set.of(
-			"org.springframework.web.servlet.config.annotation.WebMvcConfigurer",
-			"org.springframework.web.reactive.config.WebFluxConfigurer");
+	static final String MVC_CONFIGURER = "org.springframework.web.servlet.config.annotation.WebMvcConfigurer";
+
+	static final String FLUX_CONFIGURER = "org.springframework.web.reactive.config.WebFluxConfigurer";
+
+	private static final Set<String> CONFIGURERS = Set.of(MVC_CONFIGURER, FLUX_CONFIGURER);
 
 	private static final Set<String> HARMLESS_METHODS = Set.of("addCorsMappings", "configurePathMatch",
 			"configurePathMatching", "addViewControllers", "configureViewResolvers", "addResourceHandlers",
@@ -67,9 +68,15 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 			.of(registered, mappings(), patterns(), this.controllers.stream().flatMap(WebFeatures::statuses),
 					this.controllers.stream().flatMap(WebFeatures::results),
 					this.beans.stream().flatMap(WebFeatures::server), new SecurityFilters(this.beans).find(),
-					applying.stream().flatMap((bean) -> extension(bean, mvc)),
-					this.beans.stream().flatMap((bean) -> configurer(bean, mvc)))
+					applying.stream()
+						.flatMap((bean) -> Stream.concat(extension(bean, mvc), configurer(bean, mvc))
+							.map((found) -> judge(found, bean))))
 			.flatMap(Function.identity());
+	}
+
+	private Difference judge(Difference found, BeanOrigin bean) {
+		return found.warningIf(found.replacement() == Replacement.CONVERTER
+				&& !new ParameterConverters(this.controllers).include(bean));
 	}
 
 	private Stream<Difference> mappings() {
@@ -118,11 +125,7 @@ record WebFeatures(List<BeanOrigin> beans, List<ExportedController> controllers)
 
 	// No request parameter is a JWT, and RPC calls apply such a converter
 	private static boolean convertsTokens(BeanOrigin bean) {
-		return Stream
-			.concat(Stream.of(ResolvableType.forClass(bean.type())),
-					Stream.ofNullable(bean.factory()).map(ResolvableType::forMethodReturnType))
-			.map((type) -> type.as(Converter.class).getGeneric(0).toClass().getName())
-			.anyMatch("org.springframework.security.oauth2.jwt.Jwt"::equals);
+		return bean.generic(Converter.class, 0).getName().equals("org.springframework.security.oauth2.jwt.Jwt");
 	}
 
 	// Spring Boot declares several of these beans for each kind of server

@@ -6,14 +6,12 @@ import java.util.Map;
 import java.util.Set;
 
 import org.apache.dubbo.config.annotation.DubboReference;
+import org.apache.dubbo.config.annotation.DubboService;
 import org.apache.dubbo.config.spring.context.annotation.EnableDubbo;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -26,17 +24,20 @@ import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.WarningItems;
 import io.rpcnet.client.RpcClient;
+import io.rpcnet.internal.check.ApplicationView;
+import io.rpcnet.internal.check.Finding;
+import io.rpcnet.internal.check.Finding.Severity;
+import io.rpcnet.internal.check.migration.MigrationChecks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Tests for an application that serves both Dubbo and RpcNet, and for the differences
  * that the guide lists.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class BesideDubboTests {
 
 	private static final String ADDRESS = "dubbo://127.0.0.1:${dubbo.protocol.port}";
@@ -52,7 +53,8 @@ class BesideDubboTests {
 	static void start() {
 		// For Dubbo, port 0 means the default port
 		context = nodes.start(Shop.class, "--dubbo.protocol.port=" + TestSocketUtils.findAvailableTcpPort(),
-				"--rpcnet.security.default-rule=permit", "--rpcnet.warnings.ignore=hidden-service:*.ProbeService");
+				"--rpcnet.security.default-rule=permit",
+				"--rpcnet.warnings.ignore=hidden-service:*.ProbeService,controller-feature");
 		shop = context.getBean(Shop.class);
 	}
 
@@ -78,11 +80,12 @@ class BesideDubboTests {
 	}
 
 	@Test
-	void startupReportsOnlyTheFiltersAndAccessRulesOfTheApplication(CapturedOutput output) {
-		WarningItems.assertReported(output, """
-				application/%s RpcCallLocal
-				Vault/Dubbo.access-rules Dubbo services .*Prices
-				""".formatted(TenantFilter.class.getName()));
+	void filtersAndBypassedAccessRulesAreErrors() {
+		assertThat(new MigrationChecks().check(new ApplicationView(context)))
+			.extracting(Finding::subject, Finding::severity)
+			.containsExactlyInAnyOrder(tuple("application/" + TenantFilter.class.getName(), Severity.ERROR),
+					tuple("Safe/Dubbo.access-rules", Severity.ERROR),
+					tuple("Vault/Dubbo.access-rules", Severity.WARNING));
 	}
 
 	@Test
@@ -134,6 +137,25 @@ class BesideDubboTests {
 	@RequiresPermission
 	public static class Vault {
 
+		public String open() {
+			return "open";
+		}
+
+	}
+
+	@RpcContract(name = "Safe")
+	public interface Safe {
+
+		String open();
+
+	}
+
+	@RpcService
+	@DubboService
+	@RequiresPermission
+	public static class SafeService implements Safe {
+
+		@Override
 		public String open() {
 			return "open";
 		}

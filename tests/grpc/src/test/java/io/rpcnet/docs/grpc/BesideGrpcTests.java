@@ -7,6 +7,8 @@ import io.grpc.ServerInterceptor;
 import io.grpc.netty.NettyServerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -20,6 +22,9 @@ import org.springframework.grpc.server.security.AuthenticationProcessInterceptor
 import io.rpcnet.RequiresPermission;
 import io.rpcnet.RpcService;
 import io.rpcnet.WarningItems;
+import io.rpcnet.docs.grpc.proto.ParcelsGrpc;
+
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /**
  * Tests for the startup warnings of an application that serves both gRPC and RpcNet.
@@ -35,12 +40,13 @@ class BesideGrpcTests {
 
 	@Test
 	void eachSourceOfInterceptorsIsReported(CapturedOutput output) {
-		startAndStop(ParcelService.class, ParcelBridge.class, Interceptors.class);
+		assertThatRuntimeException()
+			.isThrownBy(() -> startAndStop(ParcelService.class, ParcelBridge.class, Interceptors.class));
 		WarningItems.assertReported(output, """
-				application/global ServerInterceptor 'global' does not apply
-				application/selected ServerInterceptor 'selected' does not apply
-				application/security Repeat the rules of GrpcSecurity
-				application/customizer Cannot be checked
+				!application/global ServerInterceptor 'global' does not apply
+				!application/selected ServerInterceptor 'selected' does not apply
+				!application/security Repeat the rules of GrpcSecurity
+				!application/customizer Cannot be checked
 				""");
 	}
 
@@ -52,8 +58,20 @@ class BesideGrpcTests {
 
 	@Test
 	void accessRulesAreReportedWithTheGrpcServicesOfTheApplication(CapturedOutput output) {
-		startAndStop(RestrictedService.class, ParcelBridge.class);
-		WarningItems.assertReported(output, "shop.Parcels/gRPC.access-rules gRPC services \\[parcelBridge]");
+		assertThatRuntimeException().isThrownBy(() -> startAndStop(RestrictedService.class, ParcelBridge.class));
+		WarningItems.assertReported(output, "!shop.Parcels/gRPC.access-rules gRPC services \\[parcelBridge]");
+	}
+
+	@Test
+	void lazyDependencyAlsoBypassesAccessRules() {
+		assertThatRuntimeException().isThrownBy(() -> startAndStop(RestrictedService.class, LazyBridge.class))
+			.withStackTraceContaining("[controller-feature:shop.Parcels/gRPC.access-rules]");
+	}
+
+	@Test
+	void grpcServiceThatDoesNotInjectTheBeanOnlyCausesAWarning(CapturedOutput output) {
+		startAndStop(RestrictedService.class, GrpcParcelService.class);
+		WarningItems.assertReported(output, "shop.Parcels/gRPC.access-rules gRPC services");
 	}
 
 	@Test
@@ -81,6 +99,13 @@ class BesideGrpcTests {
 	@RpcService
 	@RequiresPermission("parcels")
 	static class RestrictedService extends ParcelService {
+
+	}
+
+	static class LazyBridge extends ParcelsGrpc.ParcelsImplBase {
+
+		@Autowired
+		ObjectProvider<Parcels> parcels;
 
 	}
 

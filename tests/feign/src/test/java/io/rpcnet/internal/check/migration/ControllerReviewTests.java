@@ -1,7 +1,9 @@
 package io.rpcnet.internal.check.migration;
 
 import java.lang.reflect.Type;
+import java.util.Date;
 import java.util.List;
+import java.util.UUID;
 
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletRequest;
@@ -23,6 +25,11 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.MethodParameter;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.data.domain.Pageable;
+import org.springframework.data.web.PageableDefault;
+import org.springframework.format.FormatterRegistry;
+import org.springframework.format.datetime.DateFormatter;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.converter.HttpMessageConverter;
@@ -38,7 +45,10 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.InitBinder;
 import org.springframework.web.bind.annotation.ModelAttribute;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseBody;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -103,8 +113,8 @@ class ControllerReviewTests {
 						!application/valves                        WebServerFactoryCustomizer.*access rule
 						application/errors                         RpcExceptionMapper
 						application/converter                      RpcMapperCustomizer
-						application/localeResolver                 LocaleContextHolder
-						application/locale                         spring.web.locale
+						!application/localeResolver                LocaleContextHolder
+						!application/locale                        spring.web.locale
 						application/basket                         request-scoped bean
 						Accounts/request                           HttpServletRequest
 						Accounts/close.path                        pattern in the path
@@ -114,11 +124,11 @@ class ControllerReviewTests {
 						!Accounts/close.ResponseStatus             The call succeeds
 						!Uploads/clear.ResponseStatus              The call succeeds
 						!application/ControllerReviewTests.Users   return value handler
-						application/logging                        around all methods
+						!application/logging                       around all methods
 						Accounts/byType.ExceptionHandler           RpcExceptionMapper
 						!Accounts/find.user                        Users, which resolves the parameter 'user'.*Any caller chooses
 						!Accounts/find.headers                     access rule
-						Accounts/inner                             aspect 'inner' around .close.. It runs without an HTTP request
+						!Accounts/inner                            aspect 'inner' around .close.. It runs without an HTTP request
 						Uploads/UploadController.ExceptionHandler  RpcExceptionMapper
 						!Uploads/UploadController.ModelAttribute   RpcCallLocal
 						""");
@@ -143,6 +153,23 @@ class ControllerReviewTests {
 	void filterThatCoversTheServletPathIsReported() {
 		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Shop.class, "--spring.mvc.servlet.path=/admin"))
 			.withStackTraceContaining("[controller-feature:application/admin]");
+	}
+
+	@Test
+	void differenceIsAnErrorOnlyIfItCanChangeAnArgument(CapturedOutput output) {
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(SearchController.class));
+		WarningItems.assertReported(output, """
+				!application/users                 Converter 'users'.*in the handler
+				!application/dates                 Formatter 'dates'
+				!application/numbers.addFormatters in the handler
+				application/search.addFormatters   in the handler
+				application/receipts               Converter 'receipts'
+				application/bodies                 Converter 'bodies'
+				!Search/PageableDefault            Pass the page size
+				!Search/byName.path                pattern in the path
+				Search/byId.path                   pattern in the path
+				Search/paths                       byName.name.
+				""");
 	}
 
 	@Test
@@ -175,6 +202,82 @@ class ControllerReviewTests {
 		@ResponseBody
 		@ResponseStatus(HttpStatus.FORBIDDEN)
 		void close();
+
+	}
+
+	public record Query(Date since) {
+	}
+
+	public record Note(String text) {
+	}
+
+	public interface Search {
+
+		@PostMapping("/search")
+		void find(@RequestParam List<User> users, Query query, @RequestBody Note note,
+				@PageableDefault(sort = "id") Pageable page);
+
+		@GetMapping("/names/{name:[a-z]+}")
+		void byName(@PathVariable String name);
+
+		@GetMapping("/ids/{id:[0-9]+}")
+		void byId(@PathVariable long id);
+
+	}
+
+	@RpcService
+	@RestController("search")
+	@EnableAutoConfiguration
+	static class SearchController implements Search, WebMvcConfigurer {
+
+		@Override
+		public void find(List<User> users, Query query, Note note, Pageable page) {
+		}
+
+		@Override
+		public void byName(String name) {
+		}
+
+		@Override
+		public void byId(long id) {
+		}
+
+		@Override
+		public void addFormatters(FormatterRegistry registry) {
+			registry.addConverter(String.class, UUID.class, UUID::fromString);
+		}
+
+		@Bean
+		WebMvcConfigurer numbers() {
+			return new WebMvcConfigurer() {
+
+				@Override
+				public void addFormatters(FormatterRegistry registry) {
+					registry.addConverter(String.class, Long.class, Long::decode);
+				}
+
+			};
+		}
+
+		@Bean
+		Converter<String, User> users() {
+			return User::new;
+		}
+
+		@Bean
+		DateFormatter dates() {
+			return new DateFormatter();
+		}
+
+		@Bean
+		Converter<Note, User> receipts() {
+			return (note) -> new User(note.text());
+		}
+
+		@Bean
+		Converter<String, Note> bodies() {
+			return Note::new;
+		}
 
 	}
 

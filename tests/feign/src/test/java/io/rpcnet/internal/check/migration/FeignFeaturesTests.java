@@ -116,15 +116,16 @@ class FeignFeaturesTests {
 						!application/tuning                              Cannot be checked: FeignBuilderCustomizer
 						!application/configurer                          Cannot be checked: FeignClientConfigurer
 						!application/transport                           Cannot be checked: Client
-						Prices/Balancer                                  Cannot be checked: the load balancer
+						!Prices/Balancer                                 Cannot be checked: the load balancer
 						!Stock/ownHeader                                 RpcCallLocal
 						!Stock/builder                                   Cannot be checked: .*Builder
 						!Stock/unknown                                   Cannot be checked: the bean 'unknown'
 						!Stock/count.headers                             RpcCallLocal
 						Stock/count.Options                              The Options parameter
-						Stock/sold.since.format                          The exact value is sent
-						Stock/sold.price.format                          The exact value is sent
-						Stock/sold.period.format                         The exact value is sent
+						!Stock/sold.since.format                         The exact value is sent
+						Stock/sold.at.format                             The exact value is sent
+						!Stock/sold.price.format                         The exact value is sent
+						!Stock/sold.period.format                        The exact value is sent
 						""");
 	}
 
@@ -143,9 +144,9 @@ class FeignFeaturesTests {
 					"prices.contract=" + SpringMvcContract.class.getName(),
 					"prices.capabilities=" + Unchanged.class.getName())
 			.forEach((property) -> this.nodes.properties(FEIGN + "client.config." + property));
-		assertThatRuntimeException()
-			.isThrownBy(() -> this.nodes.start(Plain.class, "--spring.cloud.loadbalancer.x-forwarded.enabled=true",
-					"--spring.cloud.loadbalancer.clients.prices.hint.default=fast"));
+		assertThatRuntimeException().isThrownBy(() -> this.nodes.start(Plain.class,
+				"--spring.cloud.loadbalancer.x-forwarded.enabled=true", "--spring.cloud.loadbalancer.zone=a",
+				"--spring.cloud.loadbalancer.clients.prices.hint.default=fast"));
 		WarningItems.assertReported(output, """
 				!application/request-interceptors     RpcCallLocal
 				!application/default-query-parameters RpcCallLocal
@@ -160,7 +161,8 @@ class FeignFeaturesTests {
 				!Prices/contract                      RpcClientInterceptor
 				!Prices/capabilities                  RpcClientInterceptor
 				!Prices/future                        config.prices.future
-				Prices/hint                           tags
+				application/zone                      zones
+				!Prices/hint                          tags
 				!application/default-request-headers  RpcCallLocal
 				application/read-timeout              rpcnet.client.timeout
 				Prices/dismiss404                     business errors
@@ -274,6 +276,7 @@ class FeignFeaturesTests {
 		@GetMapping("/sold")
 		int sold(@RequestParam @DateTimeFormat(pattern = "yyyy-MM-dd") Date since,
 				@RequestParam @DateTimeFormat(pattern = "yyyy-MM-dd") LocalDate until,
+				@RequestParam @DateTimeFormat(iso = DateTimeFormat.ISO.DATE_TIME) Date at,
 				@RequestParam @NumberFormat(pattern = "0.00") BigDecimal price,
 				@RequestParam @DurationFormat(style = DurationFormat.Style.SIMPLE) Duration period);
 

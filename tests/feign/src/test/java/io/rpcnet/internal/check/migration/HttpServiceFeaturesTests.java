@@ -77,15 +77,15 @@ class HttpServiceFeaturesTests {
 				application/timeout          rpcnet.client.timeout
 				application/checkout         HttpServiceProxyRegistry, whose clients stay on HTTP
 				!Rates/default-header        RpcCallLocal
-				Rates/apiversion             @RpcContract
+				!Rates/apiversion            @RpcContract
 				Rates/connect-timeout        rpcnet.client.timeout
 				!Rates/cookie-handling       RpcClientInterceptor
 				Rates/ssl                    rpcnet.client.ssl.bundle
 				Rates/fallback               RpcFallback
 				!Rates/Rates.headers         RpcCallLocal
-				Rates/rate.version           @RpcContract
-				Taxes/tax.UriBuilderFactory  node tags
-				Taxes/tax.HttpMethod         Remove it
+				!Rates/rate.version          @RpcContract
+				!Taxes/tax.UriBuilderFactory node tags
+				!Taxes/tax.HttpMethod        Remove it
 				!Fees/fees                   which the application builds
 				!Fees/fee.target.target      instead of selecting the server
 				Rates/read-timeout           rpcnet.client.timeout
