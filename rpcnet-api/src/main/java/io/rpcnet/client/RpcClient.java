@@ -39,7 +39,8 @@ import org.springframework.beans.factory.annotation.Value;
  * client relays tokens or sends {@code RpcCallLocal} values, if the call has tags, or if
  * its default key contains an {@code RpcContext}. {@code @CacheEvict} always applies. The
  * result of an {@link RpcFallback} is never cached, nor are those of concurrent calls to
- * the same method.
+ * the same method. The annotations of JCache follow the same rules, except that a method
+ * with a fallback never stores a future, and its {@code @CachePut} always evicts.
  *
  * @since 0.1.0
  */

@@ -128,6 +128,7 @@ class ArchitectureTests {
 			ClientCacheAdvice: passes the beans to ClientCacheAspect
 			ClientCacheAspect: finds the beans that cache annotations name
 			ClientDefinitions: registers client beans
+			ClientJCacheSource: finds the beans that the annotations of JCache name
 			CollectionCandidates: keeps client beans out of injected collections
 			CompetingBeans: finds the other beans with the type of a contract
 			FallbackBeans: reads the contract from the definition of a fallback

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.Advisor;
 import org.springframework.aop.PointcutAdvisor;
 import org.springframework.aop.framework.Advised;
@@ -23,6 +24,8 @@ import io.rpcnet.internal.proxy.ClientHandler;
  * @param beans contains the beans that cache annotations name
  */
 public record AdvisedClients(BeanFactory beans) implements BeanPostProcessor {
+
+	private static final String JCACHE = "org.springframework.cache.jcache.interceptor.JCacheInterceptor";
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
@@ -55,7 +58,8 @@ public record AdvisedClients(BeanFactory beans) implements BeanPostProcessor {
 	private void wrapCacheAdvice(Advised proxy, ClientHandler client, Class<?> type) {
 		for (Advisor advisor : proxy.getAdvisors()) {
 			if (!proxy.isFrozen() && advisor instanceof PointcutAdvisor selective
-					&& advisor.getAdvice() instanceof CacheInterceptor shared) {
+					&& advisor.getAdvice() instanceof MethodInterceptor shared
+					&& (shared instanceof CacheInterceptor || shared.getClass().getName().equals(JCACHE))) {
 				proxy.replaceAdvisor(advisor, new DefaultPointcutAdvisor(selective.getPointcut(),
 						new ClientCacheAdvice(shared, client, type, this.beans)));
 			}

@@ -35,9 +35,9 @@ import io.rpcnet.internal.client.ClientMethod;
 import io.rpcnet.internal.proxy.ClientHandler;
 
 /**
- * Wraps the application's {@link CacheInterceptor} in the proxy of a typed client. A call
- * whose result may depend on its caller or its tags only evicts entries, and the result
- * of a fallback is never stored.
+ * Wraps the application's {@link CacheInterceptor}, or that of JCache, in the proxy of a
+ * typed client. A call whose result may depend on its caller or its tags only evicts
+ * entries, and the result of a fallback is never stored.
  */
 final class ClientCacheAdvice implements MethodInterceptor {
 
@@ -45,7 +45,7 @@ final class ClientCacheAdvice implements MethodInterceptor {
 
 	private static final String TAGS = "have tags";
 
-	private final CacheInterceptor shared;
+	private final MethodInterceptor shared;
 
 	private final ClientHandler client;
 
@@ -53,7 +53,7 @@ final class ClientCacheAdvice implements MethodInterceptor {
 
 	private final BeanFactory beans;
 
-	private final ClientCacheAspect evicting;
+	private final MethodInterceptor evicting;
 
 	private final Map<Method, CachedMethod> methods = new ConcurrentHashMap<>();
 
@@ -63,12 +63,17 @@ final class ClientCacheAdvice implements MethodInterceptor {
 	 * Create the advice of a client.
 	 * @param type the class of the client without advice
 	 */
-	ClientCacheAdvice(CacheInterceptor shared, ClientHandler client, Class<?> type, BeanFactory beans) {
+	ClientCacheAdvice(MethodInterceptor shared, ClientHandler client, Class<?> type, BeanFactory beans) {
 		this.shared = shared;
 		this.client = client;
 		this.type = type;
 		this.beans = beans;
-		this.evicting = new ClientCacheAspect(shared, beans, null);
+		this.evicting = aspect(null);
+	}
+
+	private MethodInterceptor aspect(@Nullable LongSupplier fallbacks) {
+		return (this.shared instanceof CacheInterceptor spring) ? new ClientCacheAspect(spring, this.beans, fallbacks)
+				: ClientJCacheSource.aspect(this.shared, this.beans, fallbacks);
 	}
 
 	@Override
@@ -103,8 +108,9 @@ final class ClientCacheAdvice implements MethodInterceptor {
 
 	private @Nullable Object skip(CachedMethod method, MethodInvocation invocation, String reason) throws Throwable {
 		if (method.stores() && !this.logged.getAndSet(true)) {
-			logger.info("Calls to '{}' skip @Cacheable and @CachePut if they {}. Cache their results in the service",
-					method.called().get(0).contractMethod().service(), reason);
+			logger.info("Calls to '{}' skip {} and @CachePut if they {}. Cache their results in the service",
+					method.called().get(0).contractMethod().service(),
+					(this.shared instanceof CacheInterceptor) ? "@Cacheable" : "@CacheResult", reason);
 		}
 		return this.evicting.invoke(invocation);
 	}
@@ -115,13 +121,17 @@ final class ClientCacheAdvice implements MethodInterceptor {
 				? Stream.of(this.type.getInterfaces()).flatMap((each) -> Stream.of(each.getMethods())).toList()
 				: List.of(method);
 		List<LongSupplier> fallbacks = called.stream().flatMap(this::fallbackCount).toList();
-		MethodInterceptor caching = fallbacks.isEmpty() ? this.shared : new ClientCacheAspect(this.shared, this.beans,
-				() -> fallbacks.stream().mapToLong(LongSupplier::getAsLong).sum());
+		MethodInterceptor caching = fallbacks.isEmpty() ? this.shared
+				: aspect(() -> fallbacks.stream().mapToLong(LongSupplier::getAsLong).sum());
 		ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(method.getReturnType());
+		CacheInterceptor spring = (this.shared instanceof CacheInterceptor own) ? own : null;
 		return new CachedMethod(called.stream().flatMap((each) -> Stream.ofNullable(this.client.find(each))).toList(),
 				caching, (adapter != null && adapter.getDescriptor().isDeferred()) ? adapter : null,
-				!CacheOperations.of(method, this.type, this.shared).allMatch(CacheEvictOperation.class::isInstance),
-				CacheOperations.usesDefaultKey(method, this.type, this.shared));
+				(spring != null)
+						? !CacheOperations.of(method, this.type, spring).allMatch(CacheEvictOperation.class::isInstance)
+						: ClientJCacheSource.stores(method),
+				(spring != null) ? CacheOperations.usesDefaultKey(method, this.type, spring)
+						: ClientJCacheSource.usesDefaultKey(method));
 	}
 
 	private Stream<LongSupplier> fallbackCount(Method method) {

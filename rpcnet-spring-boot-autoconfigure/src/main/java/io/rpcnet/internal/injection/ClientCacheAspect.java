@@ -73,8 +73,7 @@ final class ClientCacheAspect extends CacheAspectSupport implements MethodInterc
 	}
 
 	/** Return a test whether to reject the result of a call that begins now. */
-	private BooleanSupplier watch() {
-		LongSupplier count = this.fallbacks;
+	static BooleanSupplier watch(@Nullable LongSupplier count) {
 		long before = (count != null) ? count.getAsLong() : 0;
 		return () -> count == null || count.getAsLong() != before;
 	}
@@ -82,7 +81,7 @@ final class ClientCacheAspect extends CacheAspectSupport implements MethodInterc
 	@Override
 	protected CacheOperationContext getOperationContext(CacheOperation operation, Method method,
 			@Nullable Object[] arguments, Object target, Class<?> type) {
-		BooleanSupplier rejects = watch();
+		BooleanSupplier rejects = watch(this.fallbacks);
 		return new CacheOperationContext(getCacheOperationMetadata(operation, method, type), arguments, target) {
 
 			@Override
@@ -103,7 +102,7 @@ final class ClientCacheAspect extends CacheAspectSupport implements MethodInterc
 	// With 'sync', the cache itself stores whatever its loader returns
 	@Override
 	protected <T> @Nullable T doGet(Cache cache, Object key, Callable<T> loader) {
-		BooleanSupplier rejects = watch();
+		BooleanSupplier rejects = watch(this.fallbacks);
 		try {
 			return super.doGet(cache, key, () -> Rejection.check(rejects, loader.call()));
 		}
@@ -118,7 +117,7 @@ final class ClientCacheAspect extends CacheAspectSupport implements MethodInterc
 
 	@Override
 	protected <T> CompletableFuture<T> doRetrieve(Cache cache, Object key, Supplier<CompletableFuture<T>> loader) {
-		BooleanSupplier rejects = watch();
+		BooleanSupplier rejects = watch(this.fallbacks);
 		return super.doRetrieve(cache, key, () -> loader.get().thenApply((result) -> Rejection.check(rejects, result)))
 			.exceptionallyCompose((failure) -> {
 				Rejection rejection = Causes.find(failure, Rejection.class);

@@ -9,6 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
+import javax.cache.annotation.CacheRemove;
+import javax.cache.annotation.CacheResult;
+import javax.cache.annotation.CacheValue;
+
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -143,6 +147,13 @@ class CachedContractTests {
 	}
 
 	@Test
+	void relayingClientDoesNotCacheAFailure() {
+		down = true;
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> as("ada", () -> relaying.getResult("tea")));
+		assertThat(cache.getNativeCache()).isEmpty();
+	}
+
+	@Test
 	void eachSubscriberOfAnEvictingStreamKeepsItsUser() {
 		Flux<String> stream = relaying.putFlux("tea");
 		for (String user : List.of("ada", "bob")) {
@@ -170,6 +181,7 @@ class CachedContractTests {
 		assertThat(invoices.getMono("tea").contextWrite(ZONE::putInto).block(SOON)).isEqualTo("nobody 3");
 		try (RpcContext.Scope scope = ZONE.makeCurrent()) {
 			assertThat(invoices.get("tea")).isEqualTo("nobody 4");
+			assertThat(invoices.getResult("tea")).isEqualTo("nobody 5");
 		}
 		assertThat(invoices.getWithKey("tea", RpcContext.ofDeadlineAfter(SOON))).isEqualTo("old");
 	}
@@ -263,7 +275,7 @@ class CachedContractTests {
 	enum Read {
 
 		BLOCKING(Invoices::get), SYNC(Invoices::getSync), DEFAULT_METHOD(Invoices::getByDefault),
-		FUTURE((invoices, id) -> invoices.getFuture(id).join()),
+		JCACHE(Invoices::getResult), FUTURE((invoices, id) -> invoices.getFuture(id).join()),
 		SYNC_FUTURE((invoices, id) -> invoices.getSyncFuture(id).join()),
 		MONO((invoices, id) -> invoices.getMono(id).block(SOON)),
 		SYNC_MONO((invoices, id) -> invoices.getSyncMono(id).block(SOON)),
@@ -283,6 +295,7 @@ class CachedContractTests {
 		PUT(Invoices::put), PUT_FUTURE((invoices, id) -> invoices.putFuture(id).join()),
 		PUT_MONO((invoices, id) -> invoices.putMono(id).block(SOON)),
 		PUT_FLUX((invoices, id) -> invoices.putFlux(id).blockLast(SOON)), EVICT(Invoices::evict),
+		JCACHE_PUT((invoices, id) -> invoices.putValue(id, "new")), JCACHE_REMOVE(Invoices::remove),
 		EVICT_FLUX((invoices, id) -> invoices.evictFlux(id).blockLast(SOON));
 
 		final BiFunction<Invoices, String, String> call;
@@ -346,6 +359,15 @@ class CachedContractTests {
 
 		@CacheEvict("invoices")
 		Flux<String> evictFlux(String id);
+
+		@CacheResult(cacheName = "invoices", exceptionCacheName = "invoices")
+		String getResult(String id);
+
+		@javax.cache.annotation.CachePut(cacheName = "invoices")
+		String putValue(String id, @CacheValue String value);
+
+		@CacheRemove(cacheName = "invoices")
+		String remove(String id);
 
 		@Cacheable("invoices")
 		default String getByDefault(String id) {
@@ -435,6 +457,21 @@ class CachedContractTests {
 		@Override
 		public Flux<String> putFlux(String id) {
 			return Flux.just(this.response.get());
+		}
+
+		@Override
+		public String getResult(String id) {
+			return this.response.get();
+		}
+
+		@Override
+		public String putValue(String id, String value) {
+			return this.response.get();
+		}
+
+		@Override
+		public String remove(String id) {
+			return this.response.get();
 		}
 
 		@Override
