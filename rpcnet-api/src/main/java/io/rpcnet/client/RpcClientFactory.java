@@ -35,7 +35,7 @@ public interface RpcClientFactory {
 	 * available, the call waits for {@code rpcnet.client.wait-for-worker} and then fails
 	 * with UNAVAILABLE, or with UNIMPLEMENTED when no member exports the contract. If
 	 * {@code rpcnet.client.contracts} sets addresses for the contract, calls go only to
-	 * those addresses.
+	 * those addresses. A contract with such properties must be imported.
 	 * <p>
 	 * Default methods of the interface run locally. The client is not a bean, so
 	 * annotations such as {@code @Cacheable} or {@code @Retryable} have no effect on it.

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,6 +29,7 @@ import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.injection.ImportedContract;
 import io.rpcnet.internal.lifecycle.DeferredBeans;
 import io.rpcnet.internal.lifecycle.Lazy;
+import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.observability.AuditTrail;
@@ -71,10 +73,16 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 		boolean external = !reader.directors(node).isEmpty();
 		Environment environment = this.application.getEnvironment();
 		ClientSettings settings = settings(this.properties);
+		if (!settings.uncalled().names().isEmpty()) {
+			LoggerFactory.getLogger(RpcClientAutoConfiguration.class)
+				.info("The entries {} of '{}' have no effect, because this application imports no such contract",
+						Printable.text(settings.uncalled().names().keySet().toString()),
+						ContractSettingsReader.CONTRACTS);
+		}
 		PeerIdentityPolicy servers = new PeerIdentityPolicyReader().client(settings, external)
 			.director(environment)
 			.imported(this.imports)
-			.warnIfEmpty(environment)
+			.warnIfEmpty(environment, settings.uncalled().names().keySet())
 			.read(this::isEncrypted, () -> this.loops.getObject().areInMemory());
 		// The first client may be created after the startup
 		StartupWarnings warnings = StartupWarnings.current();
@@ -119,7 +127,7 @@ record ClientRuntimeFactory(RpcClientProperties properties, ConfigurableApplicat
 
 	private ClientTokens tokens(ClientSettings settings, CallLocals locals) {
 		return new TokenSettingsReader(beans(), DeferredBeans.of(this.application), locals).read(
-				this.properties.token(), settings.contracts(), this::isEncrypted,
+				this.properties.token(), settings, this::isEncrypted,
 				this.withholding.getIfAvailable(() -> TokenWithholding.NONE));
 	}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -96,12 +97,14 @@ final class PeerIdentityPolicyReader {
 
 	/**
 	 * Warn about values such as {@code ${NAMES:}} that are empty, and restrict nothing.
+	 * @param uncalled the keys of the contracts that only other applications call
 	 */
-	PeerIdentityPolicyReader warnIfEmpty(Environment environment) {
+	PeerIdentityPolicyReader warnIfEmpty(Environment environment, Set<String> uncalled) {
 		for (String parent : List.of(ContractSettingsReader.CONTRACTS, DIRECTOR)) {
 			RelaxedNameSource.keys(environment, parent).forEach((name, set) -> {
 				RelaxedName suffix = RelaxedName.of(SUFFIX);
-				if (set instanceof Map<?, ?> properties && !this.identities.containsKey(RelaxedName.of(name).letters())
+				if (set instanceof Map<?, ?> properties && (parent.equals(DIRECTOR) || !uncalled.contains(name))
+						&& !this.identities.containsKey(RelaxedName.of(name).letters())
 						&& properties.keySet()
 							.stream()
 							.anyMatch((key) -> suffix.equals(RelaxedName.of(key.toString())))) {

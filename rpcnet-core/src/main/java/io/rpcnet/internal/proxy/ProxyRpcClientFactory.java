@@ -208,6 +208,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 
 	private Client prepare(Class<?> type) {
 		Contract contract = Contract.of(type);
+		this.settings.uncalled().requireNoneFor(contract);
 		this.names.add(type);
 		ContractSettings own = this.settings.contract(contract.name());
 		LoadBalancingSelector balancer = new LoadBalancingSelector(

@@ -1,5 +1,6 @@
 package io.rpcnet.internal.settings;
 
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +80,10 @@ public record RelaxedName(String letters) {
 	 * Return whether another name differs from this one only by a typing mistake.
 	 */
 	public boolean isMistypedAs(String other) {
-		return distance(of(other).letters) <= Math.min(2, this.letters.length() / 5);
+		String meant = of(other).letters;
+		// Two swapped letters are one mistake
+		boolean swapped = Arrays.equals(this.letters.chars().sorted().toArray(), meant.chars().sorted().toArray());
+		return distance(meant) <= (swapped ? 2 : Math.min(2, this.letters.length() / 5));
 	}
 
 	private static String lastPart(String name) {

@@ -14,13 +14,19 @@ import org.jspecify.annotations.Nullable;
  * @param dataMimeType the payload format that connections announce
  * @param retry when calls are retried
  * @param contracts the settings of single contracts, by name
+ * @param uncalled the entries that apply to no imported contract
  */
 public record ClientSettings(Duration timeout, @Nullable Duration waitForWorker, String dataMimeType, RetryPolicy retry,
-		Map<String, ContractSettings> contracts) {
+		Map<String, ContractSettings> contracts, UncalledContracts uncalled) {
 
 	public ClientSettings {
 		timeout = CallSettings.capped(timeout);
 		contracts = Map.copyOf(contracts);
+	}
+
+	public ClientSettings(Duration timeout, @Nullable Duration waitForWorker, String dataMimeType, RetryPolicy retry,
+			Map<String, ContractSettings> contracts) {
+		this(timeout, waitForWorker, dataMimeType, retry, contracts, UncalledContracts.NONE);
 	}
 
 	/** Return the settings of a contract: its own, or else those of all contracts. */

@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
@@ -30,7 +32,7 @@ import io.rpcnet.internal.tls.HostNameVerification;
 
 /**
  * Reads the settings under {@code rpcnet.client.contracts} for each imported contract.
- * Rejects impossible values, and settings of unknown contracts or methods.
+ * Rejects impossible values, unknown methods, and near misses of a contract's name.
  *
  * @param client the settings, as bound
  * @param contracts the settings of single contracts, by the letters of their names
@@ -59,7 +61,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 			return common;
 		}
 		Map<String, Map<String, ContractMethod>> methods = new TreeMap<>();
-		for (Contract contract : imported.get()) {
+		List<Contract> called = imported.get();
+		for (Contract contract : called) {
 			Map<String, ContractMethod> known = methods.computeIfAbsent(contract.name(), (name) -> new TreeMap<>());
 			contract.methods().forEach((method) -> known.put(method.name(), method));
 		}
@@ -68,12 +71,27 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 						+ "In YAML, write a name with dots as "
 						+ "\"[text.WordCount]\". In an environment variable, write it as TEXTWORDCOUNT.");
 		Map<String, ContractSettings> contracts = new HashMap<>();
-		names.namesByKey(keys.keySet())
+		UncalledContracts uncalled = uncalled(keys, called);
+		names.namesByKey(keys.keySet().stream().filter((key) -> !uncalled.names().containsKey(key)).toList())
 			.forEach((key, name) -> contracts.merge(name,
 					read(common, name, key, methods.getOrDefault(name, Map.of()), keys.get(key)),
 					ContractSettings::withMethodsOf));
 		return new ClientSettings(common.timeout(), common.waitForWorker(), common.dataMimeType(), common.retry(),
-				contracts);
+				contracts, uncalled);
+	}
+
+	private UncalledContracts uncalled(Map<String, Object> keys, List<Contract> called) {
+		Map<String, List<String>> names = new TreeMap<>();
+		keys.forEach((key, value) -> names.put(key, UncalledContracts.namesOf(key, value).toList()));
+		names.values()
+			.removeIf((meant) -> called.stream().anyMatch((contract) -> UncalledContracts.mayMean(meant, contract)));
+		return new UncalledContracts(names,
+				names.keySet()
+					.stream()
+					.flatMap((key) -> Stream.ofNullable(this.contracts.get(RelaxedName.of(key).letters())))
+					.flatMap((contract) -> Stream.ofNullable(contract.token()))
+					.flatMap((token) -> Stream.ofNullable(token.provider()))
+					.collect(Collectors.toSet()));
 	}
 
 	private ContractSettings read(ClientSettings common, String name, String key, Map<String, ContractMethod> methods,

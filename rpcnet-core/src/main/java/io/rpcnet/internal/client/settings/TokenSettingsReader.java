@@ -62,17 +62,18 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 	/**
 	 * Read the settings.
 	 * @param common the settings of all contracts, or null
-	 * @param contracts the settings of single contracts, by name
+	 * @param settings contains the settings of single contracts
 	 * @param encrypted whether connections use TLS
 	 * @param withholding decides which tokens attached workers do not get
 	 * @return the tokens, none of which is requested yet
 	 */
-	public ClientTokens read(RpcClientProperties.@Nullable Token common, Map<String, ContractSettings> contracts,
+	public ClientTokens read(RpcClientProperties.@Nullable Token common, ClientSettings settings,
 			BooleanSupplier encrypted, TokenWithholding withholding) {
+		Map<String, ContractSettings> contracts = settings.contracts();
 		Map<String, TokenSource> ofContracts = new HashMap<>();
 		Map<String, CallerResolver> callers = new HashMap<>();
 		CachedToken own = cached(common, COMMON);
-		CachedToken ofApplication = (own != null) ? own : ofBean(contracts);
+		CachedToken ofApplication = (own != null) ? own : ofBean(settings);
 		TokenSource ofAll = source(common, COMMON, ofApplication);
 		contracts.forEach((name, contract) -> {
 			RpcClientProperties.Token token = contract.token();
@@ -222,8 +223,9 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 		return ofProvider("'%s'".formatted(key), () -> this.beans.getBean(bean, RpcTokenProvider.class));
 	}
 
-	private @Nullable CachedToken ofBean(Map<String, ContractSettings> contracts) {
-		List<String> named = contracts.values()
+	private @Nullable CachedToken ofBean(ClientSettings settings) {
+		List<String> named = settings.contracts()
+			.values()
 			.stream()
 			.flatMap((contract) -> Stream.ofNullable(contract.token()))
 			.flatMap((token) -> Stream.ofNullable(token.provider()))
@@ -231,7 +233,7 @@ public record TokenSettingsReader(ConfigurableListableBeanFactory beans, Deferre
 		List<String> names = OwnBeans.find(this.beans,
 				(context) -> OwnBeans.declaredNames(context.getBeanNamesForType(RpcTokenProvider.class))
 					.stream()
-					.filter((name) -> !named.contains(name))
+					.filter((name) -> !named.contains(name) && !settings.uncalled().tokenProviders().contains(name))
 					.toList());
 		if (names.isEmpty()) {
 			return null;

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -20,6 +22,8 @@ import org.springframework.boot.context.properties.source.MutuallyExclusiveConfi
 import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -34,6 +38,7 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.TestProperties;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcClientAutoConfiguration;
+import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.client.RpcClientProperties;
 import io.rpcnet.codec.PayloadCodec;
@@ -43,6 +48,7 @@ import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.settings.RelaxedNameSource;
 import io.rpcnet.internal.wiring.ClientRuntime;
+import io.rpcnet.token.RpcTokenProvider;
 import io.rpcnet.transport.TransportAutoConfiguration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -162,6 +168,7 @@ class ContractSettingsReaderTests {
 
 	@ParameterizedTest
 	@CsvSource({ "[text.WordCuont].timeout, [text.WordCuont], text.WordCount",
+			"[text.Wrods].timeout, [text.Wrods], text.Words", "Words.timeout, Words, text.Words",
 			"text.WordCount.timeout, text, text.Words", "word-counts.methods.x.timeout, word-counts, text.WordCount" })
 	void whenNoContractMatchesAKeyThenNearestIsNamed(String set, String named, String nearest) {
 		String separator = set.startsWith("[") ? "" : ".";
@@ -180,12 +187,35 @@ class ContractSettingsReaderTests {
 	}
 
 	@Test
-	void whenNothingIsImportedThenKeysFail() {
+	void whenAClientWouldLackItsPropertiesThenItIsNotCreated() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(SslAutoConfiguration.class, TransportAutoConfiguration.class,
 					RpcClientAutoConfiguration.class))
 			.withPropertyValues(COUNT + ".timeout=1s")
-			.run((context) -> assertDescription(context.getStartupFailure(), "'%s'".formatted(COUNT)));
+			.run((context) -> {
+				RpcClientFactory clients = context.getBean(RpcClientFactory.class);
+				assertThat(analysis(() -> clients.create(WordCount.class)).getDescription()).contains(COUNT,
+						"not imported");
+				assertThat(clients.create(Words.class)).isNotNull();
+			});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "[shop.Stock]", "[other.Words]", "[text.LineCount]", ".SHOPSTOCK", ".shop.Stock" })
+	void propertiesOfAContractThatOnlyOthersCallAreIgnored(String name) {
+		assertThat(read("rpcnet.client.contracts" + name + ".addresses=a:1").contracts()).isEmpty();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void contractThatOnlyOthersCallKeepsItsTokenProviderAndCausesNoWarning(CapturedOutput output) {
+		this.contextRunner.withBean("stockTokens", RpcTokenProvider.class, () -> () -> Mono.just("secret"))
+			.withPropertyValues("rpcnet.client.contracts[shop.Stock].token.provider=stockTokens",
+					"rpcnet.client.contracts[shop.Stock].peer-identities=stock")
+			// A token for all contracts would prevent the startup, because there is no
+			// TLS
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("The entries [shop.Stock] of").doesNotContain("[ineffective-property");
 	}
 
 	@Test
