@@ -28,6 +28,8 @@ import io.rpcnet.internal.wire.WireErrors;
  */
 final class ClientFailures {
 
+	static final String NULL_RESULT = "It is or contains null, which the caller's Kotlin type forbids: declare that type with '?'.";
+
 	/** A call with less time cannot wait for a node. */
 	private static final long NO_TIME = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -102,6 +104,12 @@ final class ClientFailures {
 		}
 		String noToken = (call.tokens() instanceof CachedToken token) ? token.obstacle() : null;
 		return (noToken != null) ? noToken : call.clientMethod().selector().missing(call.tags());
+	}
+
+	/** Return the failure of a call that has completed without a required result. */
+	static RpcException withoutResult(ClientMethod method) {
+		return new RpcException(RpcStatus.INTERNAL,
+				"Cannot read the response of '%s'. %s".formatted(method.contractMethod().route(), NULL_RESULT));
 	}
 
 	/** Return the failure of an attempt that has reached the attempt timeout. */

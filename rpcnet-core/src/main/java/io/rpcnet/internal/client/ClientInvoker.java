@@ -117,9 +117,11 @@ public final class ClientInvoker {
 
 	private static Mono<Object> content(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable CallerLookup lookup, @Nullable FallbackCall fallback, @Nullable WaitingCaller waiting) {
-		return (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
+		Mono<Object> content = (method.contractMethod().interaction() == Interaction.REQUEST_CHANNEL)
 				? ClientMethodFlux.of(method, arguments, lookup, fallback).next()
 				: ClientMethodMono.of(method, arguments, lookup, fallback, waiting);
+		return method.contractMethod().result().isRequired()
+				? content.switchIfEmpty(Mono.error(() -> ClientFailures.withoutResult(method))) : content;
 	}
 
 	private static @Nullable Object await(ClientMethod method, @Nullable Object[] arguments,

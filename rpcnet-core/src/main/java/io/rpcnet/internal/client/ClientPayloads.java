@@ -14,6 +14,7 @@ import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.contract.KotlinElements;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.Baggage;
 import io.rpcnet.internal.wire.OwnedPayload;
@@ -110,7 +111,12 @@ final class ClientPayloads {
 		call.recordResponse(response.data());
 		ValueCodec codec = call.clientMethod().codec().result();
 		try {
-			return (codec != null) ? codec.decode(response.data()) : null;
+			Object result = (codec != null) ? codec.decode(response.data()) : null;
+			KotlinElements nulls = call.clientMethod().contractMethod().result().nulls();
+			if (nulls != null && !nulls.acceptsElement(result)) {
+				throw new RpcException(RpcStatus.INTERNAL, ClientFailures.NULL_RESULT);
+			}
+			return result;
 		}
 		catch (RpcException ex) {
 			throw ClientFailures.create(call, RpcStatus.INTERNAL,

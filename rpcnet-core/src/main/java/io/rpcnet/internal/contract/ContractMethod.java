@@ -145,9 +145,15 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * @param many whether it is a stream
 	 * @param optional whether the single value is wrapped in an {@code Optional}
 	 * @param type the type that is sent, or null if nothing is
+	 * @param nulls where Kotlin forbids null in each result, or null for Java
 	 */
 	public record Result(ResultStyle style, @Nullable ReactiveAdapter adapter, boolean many, boolean optional,
-			@Nullable Type type) {
+			@Nullable Type type, @Nullable KotlinElements nulls) {
+
+		/** Return whether Kotlin declares that the method itself never returns null. */
+		public boolean isRequired() {
+			return this.nulls != null && this.nulls.nonNull();
+		}
 
 		/** Return whether the values are buffers that must be released. */
 		public boolean isReferenceCounted() {

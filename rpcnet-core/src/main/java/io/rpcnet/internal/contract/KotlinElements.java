@@ -39,6 +39,27 @@ public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
 		return of(parameters.get(position).getType());
 	}
 
+	/**
+	 * Describe the results of a function, as if they were the elements of its calls.
+	 * @param published whether a future or a publisher delivers them, which may be empty
+	 */
+	static @Nullable KotlinElements ofResults(Method method, boolean published) {
+		KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
+		KType returned = (function != null) ? function.getReturnType() : null;
+		if (returned == null || !published) {
+			return (returned != null) ? ofElement(returned) : null;
+		}
+		KType item = (returned.getArguments().size() == 1) ? returned.getArguments().get(0).getType() : null;
+		return (item != null) ? new KotlinElements(false, of(item)) : null;
+	}
+
+	private static KotlinElements ofElement(KType element) {
+		// A value class may stand for null
+		return new KotlinElements(
+				!element.isMarkedNullable() && element.getClassifier() instanceof KClass<?> kotlin && !kotlin.isValue(),
+				of(element));
+	}
+
 	private static @Nullable KotlinElements of(KType type) {
 		if (!(type.getClassifier() instanceof KClass<?> kotlin) || type.getArguments().isEmpty()) {
 			return null;
@@ -48,8 +69,7 @@ public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
 		boolean container = raw.isArray() || (raw.getName().startsWith("java.")
 				&& (Iterable.class.isAssignableFrom(raw) || Map.class.isAssignableFrom(raw)));
 		KType element = type.getArguments().get(type.getArguments().size() - 1).getType();
-		return (container && element != null) ? new KotlinElements(
-				!element.isMarkedNullable() && element.getClassifier() instanceof KClass, of(element)) : null;
+		return (container && element != null) ? ofElement(element) : null;
 	}
 
 	/** Return whether a container has null only where its type allows that. */
@@ -74,7 +94,10 @@ public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
 		return true;
 	}
 
-	private boolean acceptsElement(@Nullable Object element) {
+	/**
+	 * Return whether an element is null, or contains null, only where that is allowed.
+	 */
+	public boolean acceptsElement(@Nullable Object element) {
 		return (element != null) ? this.nested == null || this.nested.accepts(element) : !this.nonNull;
 	}
 

@@ -193,10 +193,10 @@ final class SignatureReader {
 			return single(ResultStyle.PLAIN, null, returned);
 		}
 		if (adapter.isNoValue()) {
-			return new Result(ResultStyle.REACTIVE, adapter, false, false, null);
+			return new Result(ResultStyle.REACTIVE, adapter, false, false, null, null);
 		}
 		if (adapter.isMultiValue()) {
-			return new Result(ResultStyle.REACTIVE, adapter, true, false, type(returned.getGeneric(0)));
+			return new Result(ResultStyle.REACTIVE, adapter, true, false, type(returned.getGeneric(0)), nulls(true));
 		}
 		boolean future = CompletionStage.class.isAssignableFrom(raw);
 		return single(future ? ResultStyle.FUTURE : ResultStyle.REACTIVE, adapter, returned.getGeneric(0));
@@ -206,17 +206,23 @@ final class SignatureReader {
 		Class<?> raw = returned.toClass();
 		ReactiveAdapter adapter = adapters.getAdapter(raw);
 		if (adapter != null && adapter.isMultiValue() && isFlow(raw) && !isSubtype(raw, adapter)) {
-			return new Result(ResultStyle.SUSPENDING, adapter, true, false, type(returned.getGeneric(0)));
+			return new Result(ResultStyle.SUSPENDING, adapter, true, false, type(returned.getGeneric(0)), nulls(true));
 		}
 		if ("kotlin.Unit".equals(raw.getName())) {
-			return new Result(ResultStyle.SUSPENDING, null, false, false, null);
+			return new Result(ResultStyle.SUSPENDING, null, false, false, null, null);
 		}
 		return single(ResultStyle.SUSPENDING, null, returned);
 	}
 
 	private Result single(ResultStyle style, @Nullable ReactiveAdapter adapter, ResolvableType value) {
 		boolean optional = value.toClass() == Optional.class;
-		return new Result(style, adapter, false, optional, type(optional ? value.getGeneric(0) : value));
+		Type type = type(optional ? value.getGeneric(0) : value);
+		return new Result(style, adapter, false, optional, type,
+				(type != null && !optional) ? nulls(adapter != null) : null);
+	}
+
+	private @Nullable KotlinElements nulls(boolean published) {
+		return hasKotlinTypes() ? KotlinElements.ofResults(this.method, published) : null;
 	}
 
 	private @Nullable Type type(ResolvableType result) {
