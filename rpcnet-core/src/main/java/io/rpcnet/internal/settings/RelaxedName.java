@@ -19,6 +19,9 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyN
  */
 public record RelaxedName(String letters) {
 
+	/** From this length on, a name may have two typing mistakes. */
+	private static final int LONG_NAME = 10;
+
 	/**
 	 * Reduce a name to its letters and digits.
 	 * @param name the name
@@ -77,13 +80,16 @@ public record RelaxedName(String letters) {
 	}
 
 	/**
-	 * Return whether another name differs from this one only by a typing mistake.
+	 * Return whether another name differs from this one only by a typing mistake. Other
+	 * digits are no mistake, because they tell versions apart.
 	 */
 	public boolean isMistypedAs(String other) {
 		String meant = of(other).letters;
 		// Two swapped letters are one mistake
 		boolean swapped = Arrays.equals(this.letters.chars().sorted().toArray(), meant.chars().sorted().toArray());
-		return distance(meant) <= (swapped ? 2 : Math.min(2, this.letters.length() / 5));
+		// A shared prefix does not make two short names similar
+		int mistakes = (swapped || lastPart(other).length() >= LONG_NAME) ? 2 : 1;
+		return distance(meant) <= mistakes && this.letters.replaceAll("\\D", "").equals(meant.replaceAll("\\D", ""));
 	}
 
 	private static String lastPart(String name) {

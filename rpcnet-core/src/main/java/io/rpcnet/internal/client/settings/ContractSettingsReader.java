@@ -67,7 +67,8 @@ public record ContractSettingsReader(RpcClientProperties client, Map<String, Rpc
 			contract.methods().forEach((method) -> known.put(method.name(), method));
 		}
 		ConfigurableNames names = new ConfigurableNames(CONTRACTS, "imported contracts", methods.keySet(),
-				"Import a contract with @ImportRpcClients. For an HTTP client, set 'protocol' under the name in the @RpcContract of its interface, or else under its simple name. "
+				"If the entry is for another application, move it out of the shared configuration. "
+						+ "Import a contract with @ImportRpcClients. For an HTTP client, set 'protocol' under the name in the @RpcContract of its interface, or else under its simple name. "
 						+ "In YAML, write a name with dots as "
 						+ "\"[text.WordCount]\". In an environment variable, write it as TEXTWORDCOUNT.");
 		Map<String, ContractSettings> contracts = new HashMap<>();

@@ -201,7 +201,8 @@ class ContractSettingsReaderTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "[shop.Stock]", "[other.Words]", "[text.LineCount]", ".SHOPSTOCK", ".shop.Stock" })
+	@ValueSource(strings = { "[shop.Stock]", "[other.Words]", "[text.LineCount]", "[text.Wards2]", "[text.WordsV2]",
+			"[text.Cards]", ".SHOPSTOCK", ".shop.Stock" })
 	void propertiesOfAContractThatOnlyOthersCallAreIgnored(String name) {
 		assertThat(read("rpcnet.client.contracts" + name + ".addresses=a:1").contracts()).isEmpty();
 	}
