@@ -2,6 +2,7 @@ package io.rpcnet.internal.codec.stream;
 
 import java.io.InputStream;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.time.Instant;
@@ -35,6 +36,9 @@ class ExtendedCborParser extends CBORParser {
 
 	private static final int NANO_DIGITS = 9;
 
+	/** The low bits of the head of a 64-bit integer. */
+	private static final int EIGHT_BYTES = 27;
+
 	ExtendedCborParser(ObjectReadContext context, IOContext io, int features, int cborFeatures,
 			ByteQuadsCanonicalizer names, @Nullable InputStream in, byte[] buffer, int start, int end) {
 		super(context, io, features, cborFeatures, names, in, buffer, start, end, in != null);
@@ -60,7 +64,17 @@ class ExtendedCborParser extends CBORParser {
 	@Override
 	protected String _numberToName(int head, boolean negative, TagList tags) {
 		String number = super._numberToName(head, negative, tags);
+		if ((head & 0x1F) == EIGHT_BYTES && negative != number.startsWith("-")) {
+			// Jackson lets a long overflow
+			number = new BigInteger(number).add(BigInteger.valueOf(negative ? -1 : 1).shiftLeft(Long.SIZE)).toString();
+		}
 		return (isTime() && !tags.contains(CborTags.STRING_REFERENCE)) ? time(new BigDecimal(number)) : number;
+	}
+
+	// Jackson reads it as a number
+	@Override
+	public JsonToken _decodeSimpleValue(int lowBits, int head) {
+		throw _constructReadException("A simple value other than true, false and null is not supported");
 	}
 
 	private boolean isTime() {

@@ -36,12 +36,14 @@ import tools.jackson.databind.ObjectMapper;
 import tools.jackson.dataformat.cbor.CBORMapper;
 import tools.jackson.dataformat.cbor.CBORWriteFeature;
 
+import io.rpcnet.RpcException;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.codec.Format;
 import io.rpcnet.internal.codec.jackson.JacksonMappers;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link ExtendedCborParser} and {@link CborTags}, with the bytes that
@@ -64,6 +66,18 @@ class ExtendedCborParserTests {
 		assertThat(read(TAGGED_TIME, ZonedDateTime.class)).isEqualTo(TIME.atZone(ZoneOffset.UTC));
 		assertThat(((Calendar) read(TAGGED_TIME, Calendar.class)).toInstant()).isEqualTo(TIME);
 		assertThat(read(TAGGED_TIME, Object.class)).isEqualTo("2026-03-15T00:00:00-00:00");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3bffffffffffffffff, -18446744073709551616", "1bffffffffffffffff, 18446744073709551615",
+			"3b7fffffffffffffff, -9223372036854775808" })
+	void keyBeyondALongKeepsItsValue(String key, String expected) {
+		assertThat(read("a1" + key + "01", Object.class)).isEqualTo(Map.of(expected, 1));
+	}
+
+	@Test
+	void unassignedSimpleValueIsNoNumber() {
+		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> read("f0", Object.class));
 	}
 
 	@Test
