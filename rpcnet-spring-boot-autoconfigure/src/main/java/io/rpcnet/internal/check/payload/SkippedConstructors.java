@@ -104,8 +104,10 @@ public final class SkippedConstructors implements StartupCheck {
 			return;
 		}
 		ObjectMapper http = Objects.requireNonNullElseGet(payload.application().httpMapper(), JsonMapper::shared);
+		// A module may read the type as a class of its own
 		if (creator(reader(http, type)) instanceof Constructor<?> skipped && skipped.getParameterCount() > 0
-				&& !skipped.equals(used) && FieldUse.doesMore(skipped, used)) {
+				&& skipped.getDeclaringClass() == used.getDeclaringClass() && !skipped.equals(used)
+				&& FieldUse.doesMore(skipped, used)) {
 			this.findings.putIfAbsent(raw, Finding.error(StartupWarning.SKIPPED_CONSTRUCTOR, raw.getName(),
 					("Calls to '%s' skip the constructor %s, which Jackson runs for a controller, so its checks and computations are missing. "
 							+ "Annotate it with @JsonCreator. If it must not run, annotate the no-argument constructor instead.")
