@@ -126,7 +126,7 @@ final class CallAdmission {
 		String moved = method.signature().findMoved(request.parameters());
 		if (moved != null) {
 			throw new RpcException(RpcStatus.INVALID_ARGUMENT,
-					("The caller declares the parameters of '%s' in another order than %s, but arguments are passed by position: '%s' has moved. "
+					("The caller has other parameters for '%s' than %s, but arguments are passed by position: '%s' has moved. "
 							+ "Declare them in the order (%s). To remove or insert a parameter while earlier callers run, add a new method.")
 						.formatted(request.route(), node(), moved, String.join(", ", method.signature().names())));
 		}

@@ -89,7 +89,7 @@ class CallCommandTests {
 			pay number=4711 @type=Card                  | Card[number=4711]
 			pay payment={"@type":"Cash","cents":"5"}    | Cash[cents=5]
 			pay -d {"payment":{"@type":"Cash"}}         | Cash[cents=0]
-			pay @type=Cash tip=1 --allow-unknown        | Cash[cents=0]
+			pay @type=Cash tip=x --allow-unknown        | Cash[cents=0]
 			place -d {"total":7}                        | "total":7
 			place -d {"x":1} --allow-unknown            | "total":7
 			place lines={"item":"a"} lines={"pieces":2} | [{"article":"a","pieces":0},{"article":null,"pieces":2}]

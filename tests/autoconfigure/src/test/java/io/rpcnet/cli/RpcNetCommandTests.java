@@ -68,7 +68,7 @@ class RpcNetCommandTests {
 		node = nodes.start(Shop.class,
 				(builder) -> builder.properties(certificates.write(directory, "node"))
 					.properties("rpcnet.server.ssl.bundle=node", "rpcnet.cluster.enabled=false",
-							"rpcnet.security.identities[localhost]=rpcnet:read, rpcnet:control",
+							"rpcnet.security.identities[localhost]=rpcnet:read, rpcnet:control, stock:read",
 							"spring.security.oauth2.resourceserver.jwt.public-key-location=" + publicKey.toUri()));
 	}
 

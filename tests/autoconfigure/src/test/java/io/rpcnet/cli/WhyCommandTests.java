@@ -98,7 +98,7 @@ class WhyCommandTests {
 	private static final NodesExtension nodes = NodesExtension.withTls()
 		.properties("rpcnet.client.timeout=1m", "rpcnet.security.directors=director", IDENTITY.formatted("admin", "*"),
 				IDENTITY.formatted("stock", "*"), IDENTITY.formatted("orders", "rpcnet:read"),
-				IDENTITY.formatted("reader", "rpcnet:read"));
+				IDENTITY.formatted("*", "shop:call"), IDENTITY.formatted("reader", "rpcnet:read"));
 
 	private static final TestCertificates certificates = new TestCertificates();
 

@@ -71,7 +71,7 @@ class LateBeansTests {
 	@RegisterExtension
 	private static final NodesExtension nodes = NodesExtension.withFixedMembership()
 		.properties("rpcnet.server.ssl.enabled=true", "rpcnet.security.default-rule=permit",
-				"rpcnet.client.timeout=1m");
+				"rpcnet.security.identities[*]=desk:call", "rpcnet.client.timeout=1m");
 
 	private ConfigurableApplicationContext client;
 

@@ -170,7 +170,7 @@ class CallerSignatureCallTests {
 	@Test
 	void rejectedOneWayCallIsLogged(CapturedOutput output) {
 		Path.DIRECTOR.client(Swapped.class).oneWay("Bob", "Ada");
-		await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("'Payments.oneWay' in another order"));
+		await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("other parameters for 'Payments.oneWay'"));
 		assertThat(executed).isEmpty();
 	}
 

@@ -121,7 +121,8 @@ record OriginText(FailureGraph graph, CallerRates rates, List<Failure> origins) 
 				Lists.names(calls, (call) -> call.node.application), routes(),
 				Lists.names(calls, (call) -> call.node.label), outcome())
 			.on(calls.stream().map((call) -> call.node.label), List.of())
-			.with("Configure its token. If it relays tokens, check for calls on other threads, which need RpcContext.capture()");
+			.with("Configure its token. If it relays tokens, check for calls on other threads, which need RpcContext.capture()")
+			.with("If it calls as itself, grant its certificate a permission in 'rpcnet.security.identities' on the called nodes");
 	}
 
 	/** Return the usual duration of a method that times out but is not held up, or 0. */
