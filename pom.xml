@@ -139,7 +139,7 @@
 	spring-webmvc, spring-webflux, jakarta.servlet-api (optional)  calls over HTTP, and the HTTP status of failed calls, in web applications
 	spring-web (optional)      Spring's exceptions with an HTTP status, MultipartFile and the annotations of request parameters
 	spring-data-commons (optional)  pages and sort orders as payloads, when a user adds it
-	spring-orm, jakarta.persistence-api (optional)  an open EntityManager around handlers, when a user adds JPA
+	spring-orm, jakarta.persistence-api (optional)  an open EntityManager around handlers, when a user adds JPA; its spring-tx shows their commits
 	reactor-netty-core (optional)  closes the connections of stalled HTTP streams, on WebFlux
 	spring-cloud-commons, -loadbalancer (optional)  members as services, when a user adds them
 	protobuf-java (optional)   a payload format, when a user adds it

@@ -213,6 +213,23 @@ public final class InternalRpcContext {
 	}
 
 	/**
+	 * Record that a handler commits, so that its further calls inherit no deadline.
+	 * @param call the context of the call, or one derived from it
+	 */
+	public static void markCommitted(RpcContext call) {
+		call.markCommitted();
+	}
+
+	/**
+	 * Return whether calls with a context inherit no deadline from an incoming call.
+	 * @param context any context, or null
+	 * @return whether the context was detached from it, or the handler has committed
+	 */
+	public static boolean isDetached(@Nullable RpcContext context) {
+		return context != null && context.isDetached();
+	}
+
+	/**
 	 * Link the context of an incoming call to that call.
 	 * @param context the context
 	 * @param call the call, or null when it has ended

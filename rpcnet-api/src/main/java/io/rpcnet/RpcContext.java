@@ -27,9 +27,9 @@ import reactor.util.context.ContextView;
  * must have, the affinity key, and the metadata to send. The first context found applies,
  * in this order: the method argument, the Reactor context's value for the key {@code
  * RpcContext.class}, the thread's current context. A call made by a handler inherits the
- * request ID of the call being handled. It also cannot exceed that call's deadline, as
- * long as the original caller is waiting for a response. An inherited deadline never
- * extends the timeout of a call.
+ * request ID of the call being handled. It also cannot exceed that call's deadline,
+ * unless it is {@linkplain #withoutInheritedDeadline() work that must finish}. An
+ * inherited deadline never extends the timeout of a call.
  * <p>
  * Work that continues after the response keeps the request ID and the trace. Tags come
  * from the first of these sources that has any: this context, {@code @RpcClient}, the
@@ -78,6 +78,14 @@ public final class RpcContext {
 	private volatile boolean responded;
 
 	private volatile boolean cancelled;
+
+	/** Whether the handler has committed, so that its further calls must finish. */
+	private volatile boolean committed;
+
+	/**
+	 * Whether calls with this context inherit no deadline. Set before it is published.
+	 */
+	private boolean detached;
 
 	/** Null once the call has ended, because applications may keep the context. */
 	private @Nullable IncomingCall call;
@@ -201,7 +209,38 @@ public final class RpcContext {
 		builder.origin = (this.origin == null && this.peer != null) ? this : this.origin;
 		builder.inheritsDeadline = this.origin == null || this.inheritsDeadline;
 		builder.captured = this.captured ? this.caller : null;
+		builder.detached = this.detached;
 		return builder;
+	}
+
+	/**
+	 * Return a copy of this context for work that must finish, even if the caller of the
+	 * call being handled no longer waits. Calls with the copy use their own timeout, or a
+	 * deadline that the application has set. The copy keeps the caller and all other
+	 * options, and {@link #isCancelled()} still describes the call being handled.
+	 * <p>
+	 * These calls inherit no deadline anyway:
+	 * <ul>
+	 * <li>one-way calls</li>
+	 * <li>calls after the handler has responded in time</li>
+	 * <li>calls after a thread with the handler's context has committed a transaction
+	 * that is not read-only, through a {@code PlatformTransactionManager} bean</li>
+	 * <li>calls in a task of Spring Boot's executor with
+	 * {@code spring.task.execution.propagate-context=true}, unless they use a context
+	 * that the handler has passed to the task</li>
+	 * </ul>
+	 * @return the context
+	 */
+	public RpcContext withoutInheritedDeadline() {
+		Builder builder = mutate();
+		builder.limited = this.limited && !inheritsDeadline();
+		builder.detached = true;
+		RpcContext copy = builder.build(this.metadata);
+		CallerSnapshot named = (this.peer == null) ? this.caller : null;
+		RpcContext handled = (named != null) ? named.call() : null;
+		copy.caller = (named == null || handled == null) ? named : new CallerSnapshot(named.source(),
+				handled.withoutInheritedDeadline(), named.user(), named.values(), named.entries(), named.doubt(), null);
+		return copy;
 	}
 
 	/**
@@ -339,6 +378,7 @@ public final class RpcContext {
 		RpcContext options = new RpcContext(this.requestId, this.tags, this.metadata, this.affinity, null, null, null,
 				this.limited, this.deadlineNanos, this.origin, this.inheritsDeadline);
 		options.caller = caller;
+		options.detached = this.detached;
 		return options;
 	}
 
@@ -363,6 +403,14 @@ public final class RpcContext {
 	 */
 	void markResponded() {
 		this.responded = true;
+	}
+
+	void markCommitted() {
+		incoming().committed = true;
+	}
+
+	boolean isDetached() {
+		return this.detached || incoming().committed;
 	}
 
 	void cancel() {
@@ -581,6 +629,8 @@ public final class RpcContext {
 
 		private @Nullable CallerSnapshot captured;
 
+		private boolean detached;
+
 		private Builder() {
 		}
 
@@ -672,6 +722,7 @@ public final class RpcContext {
 					this.labels, this.identity, this.limited, this.deadlineNanos, this.origin, this.inheritsDeadline);
 			built.caller = this.captured;
 			built.captured = this.captured != null;
+			built.detached = this.detached;
 			return built;
 		}
 

@@ -7,6 +7,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -26,7 +27,10 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 import org.springframework.core.env.Environment;
+import org.springframework.core.task.TaskDecorator;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
@@ -48,6 +52,7 @@ import io.rpcnet.internal.condition.LazyUnlessSet;
 import io.rpcnet.internal.condition.OnSettingsCondition;
 import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.context.CallLocals;
+import io.rpcnet.internal.context.DetachedTask;
 import io.rpcnet.internal.credentials.TokenWithholding;
 import io.rpcnet.internal.forward.AttachedWorkers;
 import io.rpcnet.internal.forward.ForwardingClient;
@@ -193,6 +198,16 @@ public final class RpcClientAutoConfiguration {
 	@Scope(ConfigurableBeanFactory.SCOPE_PROTOTYPE)
 	InjectedClient rpcInjectedClient(InjectionPoint point, ConfigurableListableBeanFactory beans) {
 		return new InjectedClient(point, beans, this.tagged);
+	}
+
+	// Spring Boot combines all decorators, and the first one runs within the others. A
+	// fallback, so that another decorator can be injected by type
+	@Bean
+	@Fallback
+	@Order(Ordered.HIGHEST_PRECEDENCE)
+	@ConditionalOnBooleanProperty("spring.task.execution.propagate-context")
+	static TaskDecorator rpcDeadlineTaskDecorator() {
+		return DetachedTask::new;
 	}
 
 	/**

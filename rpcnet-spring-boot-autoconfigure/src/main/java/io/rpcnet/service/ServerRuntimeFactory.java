@@ -4,10 +4,12 @@ import java.util.List;
 
 import jakarta.persistence.EntityManagerFactory;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.security.core.context.SecurityContextHolderStrategy;
+import org.springframework.transaction.TransactionManager;
 
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.cluster.NodeProperties;
@@ -39,7 +41,8 @@ import io.rpcnet.internal.settings.OptionalBeans;
  * @param rules the access rules, missing if the application has excluded them
  * @param gates identifies callers, missing without Spring Security
  * @param membership provides the label of a member
- * @param beans contains the beans of Spring Security and JPA, whose classes are optional
+ * @param beans contains the beans of Spring Security, transactions and JPA, whose classes
+ * are optional
  */
 record ServerRuntimeFactory(RouteTable routes, ObjectProvider<AccessRules> rules, ObjectProvider<CallGate> gates,
 		ObjectProvider<ClusterMembership> membership, ConfigurableListableBeanFactory beans) {
@@ -47,9 +50,27 @@ record ServerRuntimeFactory(RouteTable routes, ObjectProvider<AccessRules> rules
 	ServerRuntime create(HandlerProperties handlers, NodeProperties node, List<RpcServerInterceptor> interceptors,
 			FailureMapper failures, ObjectProvider<CallTracer> tracers, ObjectProvider<RejectedCallListener> rejections,
 			ObjectProvider<RouteForwarder> forwarder) {
+		if (OptionalBeans.findName(this.beans, List.of("org.springframework.transaction.TransactionManager")) != null) {
+			listenToCommits();
+		}
 		return new ServerRuntime(this.routes, interceptors, failures, CallObservers.tracer(tracers), gate(),
 				securityContexts(), rejections.orderedStream().toList(), forwarder.getIfAvailable(), label(node),
 				new Callers(), new DroppedOneWayCalls(Side.SERVER, this.routes.monitor()), scope(handlers));
+	}
+
+	// Creates no transaction manager, because it may be lazy
+	private void listenToCommits() {
+		CommitListener listener = new CommitListener();
+		this.beans.addBeanPostProcessor(listener);
+		BeanFactory next = this.beans;
+		while (next instanceof ConfigurableListableBeanFactory factory) {
+			for (String name : factory.getBeanNamesForType(TransactionManager.class, true, false)) {
+				if (factory.containsSingleton(name) && !factory.isCurrentlyInCreation(name)) {
+					listener.postProcessAfterInitialization(factory.getBean(name), name);
+				}
+			}
+			next = factory.getParentBeanFactory();
+		}
 	}
 
 	/** Return the gate, or null if callers are not identified and no rule needs that. */

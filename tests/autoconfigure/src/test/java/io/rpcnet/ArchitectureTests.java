@@ -97,7 +97,7 @@ class ArchitectureTests {
 			NodeManagementFactory: the parts that a child context may replace
 			NodeSource: the application's own services and HTTP clients
 			RouteTableFactory: the services and their caches
-			ServerRuntimeFactory: the optional beans of Spring Security and JPA
+			ServerRuntimeFactory: the optional beans of Spring Security, transactions and JPA
 			TestCallerFactory: the JWT converter of the application under test
 			TokenSettingsReader: the beans that properties name, and the optional OAuth 2 client
 			TokenCallersFactory: the web stack, whose decoder and introspector apply

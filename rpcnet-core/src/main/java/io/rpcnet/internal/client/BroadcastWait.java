@@ -166,14 +166,15 @@ public final class BroadcastWait {
 	private static Mono<List<Node>> withDeadline(String contract, Mono<List<Node>> nodes, CallerSnapshot caller,
 			ContextView reactor) {
 		RpcContext options = CallerResolver.options(caller, reactor);
+		Duration inherited = CallDeadline.inherited(caller, options);
 		Duration limit = CallDeadline.earlier((options != null) ? options.remaining() : null,
-				CallDeadline.inherited(caller));
+				CallDeadline.earlier(CallDeadline.setByHandler(caller), inherited));
 		if (limit == null) {
 			return nodes;
 		}
 		Mono<List<Node>> expired = Mono.error(() -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,
-				"No node for '%s' within %s, the deadline of the broadcast.".formatted(contract,
-						Deadlines.text(limit))));
+				"No node for '%s' within %s, the deadline of the broadcast.%s".formatted(contract,
+						Deadlines.text(limit), (limit == inherited) ? CallDeadline.DETACH : "")));
 		return nodes.or(Mono.delay(limit, RpcScheduler.TIMERS.get()).then(expired));
 	}
 

@@ -29,14 +29,21 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * because no timeout was set for the call or its method
  * @param progress when the caller last sent an item, if that restarts the time for the
  * first item
+ * @param inherited the time that was left for the call being handled, or null if this
+ * call does not inherit its deadline
  */
 record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boolean configured, long begun,
-		@Nullable Duration firstItem, boolean onlyToStart, @Nullable AtomicLong progress) {
+		@Nullable Duration firstItem, boolean onlyToStart, @Nullable AtomicLong progress,
+		@Nullable Duration inherited) {
+
+	/** Follows the failure of an inherited deadline. */
+	static final String DETACH = " For work that must finish, use RpcContext.withoutInheritedDeadline().";
 
 	/**
 	 * Return the deadline that the application has chosen, or else the configured one.
 	 * That of the call being handled shortens it. A stream without a time limit inherits
-	 * none, because it may outlive that call.
+	 * none, because it may outlive that call. Nor does a one-way call, for which no
+	 * caller waits.
 	 * @param chosen the context that the caller chose, or null
 	 */
 	static CallDeadline of(Interaction interaction, CallSettings settings, @Nullable RpcContext chosen,
@@ -48,32 +55,42 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		boolean whole = single || !general;
 		Duration timeout = (explicit != null) ? explicit : settings.timeout();
 		Duration own = (whole && !timeout.equals(ContractMethod.NO_TIMEOUT)) ? timeout : null;
-		RpcContext handled = caller.call();
-		boolean inherits = single || own != null || (handled != null && !InternalRpcContext.inheritsDeadline(handled));
-		Duration limit = earlier(own, inherits ? inherited(caller) : null);
+		Duration inherited = (interaction != Interaction.FIRE_AND_FORGET) ? inherited(caller, chosen) : null;
+		Duration set = earlier(own, setByHandler(caller));
+		Duration limit = (single || set != null) ? earlier(set, inherited) : null;
 		return in(limit, explicit == null && limit == own, whole ? null : timeout,
 				interaction == Interaction.FIRE_AND_FORGET && general,
-				interaction == Interaction.REQUEST_CHANNEL && general);
+				interaction == Interaction.REQUEST_CHANNEL && general, inherited);
 	}
 
-	/** Return the time left for the call that a caller handles, or null for any time. */
-	static @Nullable Duration inherited(CallerSnapshot caller) {
-		RpcContext call = caller.call();
+	/**
+	 * Return the time left for the call that a caller handles, or null for any time.
+	 * @param chosen the context that the caller chose, or null
+	 */
+	static @Nullable Duration inherited(CallerSnapshot caller, @Nullable RpcContext chosen) {
 		RpcContext incoming = caller.incoming();
-		return earlier((call != null) ? call.remaining() : null,
-				(incoming != null && incoming != call) ? incoming.remaining() : null);
+		boolean detached = InternalRpcContext.isDetached(caller.call()) || InternalRpcContext.isDetached(chosen);
+		return (incoming != null && !detached) ? incoming.remaining() : null;
+	}
+
+	/**
+	 * Return the time left of a deadline that a handler has set in its context, or null.
+	 */
+	static @Nullable Duration setByHandler(CallerSnapshot caller) {
+		RpcContext call = caller.call();
+		return (call != null && !InternalRpcContext.inheritsDeadline(call)) ? call.remaining() : null;
 	}
 
 	/** Return the deadline of a request that is passed on. */
 	static CallDeadline of(CallMetadata received) {
-		return in(received.remaining(), false, null, received.onlyToStart(), false);
+		return in(received.remaining(), false, null, received.onlyToStart(), false, null);
 	}
 
 	private static CallDeadline in(@Nullable Duration limit, boolean configured, @Nullable Duration firstItem,
-			boolean onlyToStart, boolean upload) {
+			boolean onlyToStart, boolean upload, @Nullable Duration inherited) {
 		long now = System.nanoTime();
 		return new CallDeadline(limit != null, (limit != null) ? now + limit.toNanos() : 0, limit, configured, now,
-				firstItem, onlyToStart, upload ? new AtomicLong(now) : null);
+				firstItem, onlyToStart, upload ? new AtomicLong(now) : null, inherited);
 	}
 
 	static @Nullable Duration earlier(@Nullable Duration one, @Nullable Duration other) {
@@ -92,9 +109,14 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 		if (this.limited ? InternalRpcContext.hasDeadline(context, this.nanos) : remaining == null) {
 			return this;
 		}
-		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null, false, false);
+		CallDeadline chosen = in(remaining, false, this.limited ? this.firstItem : null, false, false, null);
 		return new CallDeadline(chosen.limited, chosen.nanos, remaining, false, this.begun, chosen.firstItem, false,
-				this.progress);
+				this.progress, this.inherited);
+	}
+
+	/** Return whether the deadline is that of the call being handled. */
+	boolean isInherited() {
+		return this.limited && this.limit == this.inherited;
 	}
 
 	/** Record that the caller has sent an item of its stream. */

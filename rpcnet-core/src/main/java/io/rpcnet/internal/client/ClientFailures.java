@@ -93,7 +93,8 @@ final class ClientFailures {
 		String text = call.hasItems() ? "The stream of '%s' did not complete within %s.%s"
 				: "No response from '%s' within %s.%s";
 		return create(call, RpcStatus.DEADLINE_EXCEEDED,
-				text.formatted(call.printableRoute(), call.deadline().describe(call.policy().settings()), advice),
+				text.formatted(call.printableRoute(), call.deadline().describe(call.policy().settings()),
+						call.deadline().isInherited() ? advice + CallDeadline.DETACH : advice),
 				cause);
 	}
 

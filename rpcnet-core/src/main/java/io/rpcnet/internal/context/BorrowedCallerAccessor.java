@@ -57,6 +57,18 @@ public final class BorrowedCallerAccessor implements ThreadLocalAccessor<Object>
 		return (before != null) ? () -> marks.set(before) : null;
 	}
 
+	/**
+	 * Let the mark of this thread apply to a copy of its context.
+	 * @return the scope, to be closed on the same thread; null if nothing has changed
+	 */
+	static RpcContext.@Nullable Scope transfer(RpcContext original, RpcContext copy) {
+		if (marks.get() instanceof Borrowed mark && mark.context() == original) {
+			marks.set(new Borrowed(mark.caller(), copy, mark.reason()));
+			return () -> marks.set(mark);
+		}
+		return null;
+	}
+
 	@Override
 	public Object key() {
 		return KEY;

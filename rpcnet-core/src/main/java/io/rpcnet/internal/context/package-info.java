@@ -43,7 +43,8 @@
  * <li>{@link CallerScope} gives that caller's thread-locals to interceptors, the fallback
  * and the function of a broadcast. It also writes the caller to their Reactor context,
  * where it takes the place of the thread.</li>
- * <li>{@code client.ClientCall} inherits that caller's deadline and request id.
+ * <li>{@code client.ClientCall} inherits that caller's request id, and its deadline
+ * unless the work must finish, as in a {@link DetachedTask}.
  * {@code credentials.TokenRelay} supplies that caller's token, and {@link CallLocals}
  * writes its values to the metadata.</li>
  * <li>{@code client.AttemptTokens} adapts the token to the node of each attempt.</li>

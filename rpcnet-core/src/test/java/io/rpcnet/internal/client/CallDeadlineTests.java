@@ -30,12 +30,13 @@ class CallDeadlineTests {
 
 	@Test
 	void whenTheFirstItemIsLateThenItsLimitCounts() {
-		CallDeadline endless = new CallDeadline(false, 0, null, true, 0, settings.timeout(), false, null);
+		CallDeadline endless = new CallDeadline(false, 0, null, true, 0, settings.timeout(), false, null, null);
 		assertThat(endless.describe(settings)).contains("10 s", "'rpcnet.client.timeout'");
 	}
 
 	private static CallDeadline deadline(boolean configured, Duration firstItem) {
-		return new CallDeadline(true, System.nanoTime(), Duration.ofMillis(350), configured, 0, firstItem, false, null);
+		return new CallDeadline(true, System.nanoTime(), Duration.ofMillis(350), configured, 0, firstItem, false, null,
+				null);
 	}
 
 }

@@ -20,7 +20,7 @@ class RetryCoordinatorTests {
 	@CsvSource({ "0, 500", "1, 1000", "2, 2000", "3, 4000", "4, 4000" })
 	void delayWithoutMemoryDoublesThreeTimes(int earlierWaits, long limitMillis) {
 		ClientCall call = mock(ClientCall.class, Answers.RETURNS_MOCKS);
-		given(call.deadline()).willReturn(new CallDeadline(false, 0, null, false, 0, null, false, null));
+		given(call.deadline()).willReturn(new CallDeadline(false, 0, null, false, 0, null, false, null, null));
 		// The delays are random up to their limit
 		long longest = LongStream.range(0, 100).map((i) -> delayAfter(earlierWaits, call)).max().orElseThrow();
 		assertThat(TimeUnit.NANOSECONDS.toMillis(longest)).isBetween(limitMillis / 2, limitMillis);

@@ -57,6 +57,15 @@ class Checkout {
 	}
 
 	// end::deadline[]
+	@SuppressWarnings("try")
+	// tag::detached[]
+	int countEvenIfLate(String article) {
+		try (RpcContext.Scope scope = RpcContext.capture().withoutInheritedDeadline().makeCurrent()) {
+			return this.stock.count(article);
+		}
+	}
+
+	// end::detached[]
 	// tag::context[]
 	Flux<Integer> watchFor(Duration time, String article) {
 		return this.stock.watch(article, RpcContext.ofDeadlineAfter(time));

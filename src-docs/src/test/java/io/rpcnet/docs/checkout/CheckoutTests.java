@@ -106,6 +106,11 @@ class CheckoutTests {
 	}
 
 	@Test
+	void detachedCallOutsideOfAHandler() {
+		assertThat(checkout.countEvenIfLate("tea")).isEqualTo(3);
+	}
+
+	@Test
 	void tagsOfOneCall() {
 		Payment cash = new Payment.Cash(350);
 		StepVerifier.create(checkout.sellIn("eu-west-1a", "tea", cash)).expectNextCount(1).verifyComplete();

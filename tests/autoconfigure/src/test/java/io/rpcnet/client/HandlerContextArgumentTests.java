@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.function.UnaryOperator;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,10 +18,14 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.task.AsyncTaskExecutor;
+import org.springframework.core.task.TaskDecorator;
+import org.springframework.core.task.support.ContextPropagatingTaskDecorator;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.test.subscriber.TestSubscriber;
 
+import io.rpcnet.InternalRpcContext;
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
@@ -34,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatException;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests what a call inherits from a handler that passes its own {@link RpcContext}.
+ * Tests what a call inherits from a handler's {@link RpcContext}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class HandlerContextArgumentTests {
@@ -50,12 +55,15 @@ class HandlerContextArgumentTests {
 
 	private Service service;
 
+	private ConfigurableApplicationContext node;
+
 	@BeforeEach
 	void start() {
-		ConfigurableApplicationContext node = this.nodes.start(Node.class, "--rpcnet.client.timeout=1d");
-		this.nodes.join("node", node, Map.of(), "argument.Desk");
-		this.client = node.getBean(RpcClientFactory.class).create(Desk.class);
-		this.service = node.getBean(Service.class);
+		this.node = this.nodes.start(Node.class, "--rpcnet.client.timeout=1d",
+				"--spring.task.execution.propagate-context=true");
+		this.nodes.join("node", this.node, Map.of(), "argument.Desk");
+		this.client = this.node.getBean(RpcClientFactory.class).create(Desk.class);
+		this.service = this.node.getBean(Service.class);
 	}
 
 	@Test
@@ -104,7 +112,111 @@ class HandlerContextArgumentTests {
 			return last.join();
 		};
 		assertThatException().isThrownBy(() -> this.client.handle(RpcContext.ofDeadlineAfter(Duration.ofSeconds(2))));
-		assertThat(last).failsWithin(Timeouts.SOON).withThrowableThat().withMessageContaining("its own deadline");
+		assertThat(last).failsWithin(Timeouts.SOON)
+			.withThrowableThat()
+			.withMessageContainingAll("its own deadline", "withoutInheritedDeadline()");
+	}
+
+	@Test
+	void failureOfAnInheritedDeadlineNamesTheFix() {
+		RpcContext expired = expiredCall();
+		assertThatException().isThrownBy(() -> this.client.remaining(expired))
+			.withMessageContaining("RpcContext.withoutInheritedDeadline()");
+		assertThatException().isThrownBy(() -> this.client.remaining(RpcContext.ofDeadlineAfter(Duration.ofNanos(1))))
+			.withMessageNotContaining("withoutInheritedDeadline");
+	}
+
+	@Test
+	void workThatMustFinishIsSentAfterTheDeadline() {
+		RpcContext expired = expiredCall();
+		this.client.note(expired);
+		assertThat(this.service.noted).succeedsWithin(Timeouts.SOON).isEqualTo(expired.requestId());
+		RpcContext detached = expired.withoutInheritedDeadline();
+		assertThat(this.client.remaining(detached)).isGreaterThan(60 * MINUTE);
+		assertThat(this.client.follow(detached).take(5).count().block()).isEqualTo(5);
+		assertThat(detached.isCancelled()).isTrue();
+	}
+
+	@Test
+	void eachKindOfContextCanBeDetached() {
+		RpcContext options = RpcContext.builder().build().withoutInheritedDeadline();
+		List<UnaryOperator<RpcContext>> kinds = List.of(RpcContext::withoutInheritedDeadline, (context) -> options,
+				(context) -> RpcContext.capture().withoutInheritedDeadline(),
+				(context) -> RpcContext.asApplication().withoutInheritedDeadline().mutate().affinity("ada").build());
+		assertThat(kinds).allSatisfy((kind) -> assertThat(List.of(
+				handle((desk, context) -> desk.remaining(kind.apply(context))),
+				handle((desk, context) -> desk.remainingLater(null).contextWrite(kind.apply(context)::putInto).block()),
+				handle((desk, context) -> within(kind.apply(context), () -> desk.remaining(null)))))
+			.allMatch((remaining) -> remaining > 60 * MINUTE));
+	}
+
+	@Test
+	void detachedContextKeepsAChosenDeadline() {
+		Duration longer = Duration.ofHours(2);
+		assertThat(List.of(handle(
+				(desk, context) -> desk.remaining(RpcContext.ofDeadlineAfter(longer).withoutInheritedDeadline())),
+				handle((desk, context) -> desk
+					.remaining(context.withoutInheritedDeadline().mutate().deadlineAfter(longer).build()))))
+			.allMatch((remaining) -> remaining > 60 * MINUTE && remaining <= 120 * MINUTE);
+	}
+
+	@Test
+	void taskInheritsTheDeadlineOnlyThroughAnArgument() {
+		RpcContext options = RpcContext.builder().affinity("ada").build();
+		assertThat(List.of(handle((desk, context) -> inTask(() -> desk.remaining(null))),
+				handle((desk, context) -> within(options, () -> inTask(() -> desk.remaining(options)))),
+				handle((desk, context) -> within(RpcContext.capture(), () -> inTask(() -> desk.remaining(options))))))
+			.allMatch((remaining) -> remaining > 60 * MINUTE);
+		assertThat(handle((desk, context) -> inTask(() -> desk.remaining(context)))).isLessThanOrEqualTo(60 * MINUTE);
+		assertThat(handle((desk, context) -> inScopeOfAMinute(() -> inTask(() -> desk.remaining(null)))))
+			.isLessThanOrEqualTo(MINUTE);
+	}
+
+	@Test
+	void taskSendsTheValuesThatItSets() {
+		Tenant tenant = this.node.getBean(Tenant.class);
+		LongSupplier task = () -> {
+			tenant.set("7");
+			return this.client.tenant();
+		};
+		assertThat(List.of(handle((desk, context) -> inTask(task)),
+				handle((desk, context) -> within(RpcContext.capture(), () -> inTask(task)))))
+			.containsOnly(7L);
+	}
+
+	@Test
+	void taskOfASharedCallbackDoesNotUseTheCallerOfItsThread() {
+		CompletableFuture<Void> shared = new CompletableFuture<>();
+		CompletableFuture<Long> called = shared.thenApply((done) -> inTask(this.client::tenant));
+		handle((desk, context) -> {
+			this.node.getBean(Tenant.class).set("7");
+			shared.complete(null);
+			return 0L;
+		});
+		assertThatException().isThrownBy(called::join).withMessageContaining("was not called");
+	}
+
+	@Test
+	void decoratorOfSpringBootIsStillInjectedByType() {
+		assertThat(this.node.getBean(TaskDecorator.class)).isInstanceOf(ContextPropagatingTaskDecorator.class);
+	}
+
+	/** Return the context of a call whose handler has missed its deadline. */
+	private RpcContext expiredCall() {
+		CompletableFuture<RpcContext> expired = new CompletableFuture<>();
+		this.service.handler = (context) -> {
+			await().atMost(Timeouts.SOON).until(() -> context.isExpired() && InternalRpcContext.call(context) == null);
+			expired.complete(context);
+			return 0L;
+		};
+		assertThatException().isThrownBy(() -> this.client.handle(RpcContext.ofDeadlineAfter(Duration.ofSeconds(2))));
+		return assertThat(expired).succeedsWithin(Timeouts.SOON).actual();
+	}
+
+	private long inTask(LongSupplier task) {
+		return this.node.getBean("applicationTaskExecutor", AsyncTaskExecutor.class)
+			.submitCompletable(task::getAsLong)
+			.join();
 	}
 
 	@Test
@@ -134,9 +246,13 @@ class HandlerContextArgumentTests {
 		assertThat(output).doesNotContain(HIDDEN);
 	}
 
-	@SuppressWarnings("try")
 	private static long inScopeOfAMinute(LongSupplier call) {
-		try (RpcContext.Scope scope = RpcContext.ofDeadlineAfter(Duration.ofMinutes(1)).makeCurrent()) {
+		return within(RpcContext.ofDeadlineAfter(Duration.ofMinutes(1)), call);
+	}
+
+	@SuppressWarnings("try")
+	private static long within(RpcContext context, LongSupplier call) {
+		try (RpcContext.Scope scope = context.makeCurrent()) {
 			return call.getAsLong();
 		}
 	}
@@ -168,12 +284,29 @@ class HandlerContextArgumentTests {
 		@RpcMethod(timeout = "none")
 		Flux<Long> follow(RpcContext context);
 
+		@RpcMethod(oneway = true)
+		void note(RpcContext context);
+
+		long tenant();
+
 	}
 
 	@RpcService
 	static class Service implements Desk {
 
+		private final CompletableFuture<String> noted = new CompletableFuture<>();
+
 		private volatile Function<RpcContext, Long> handler;
+
+		@Override
+		public void note(RpcContext context) {
+			this.noted.complete(context.requestId());
+		}
+
+		@Override
+		public long tenant() {
+			return Long.parseLong(RpcContext.current().metadata().getOrDefault("text/x.tenant", "0"));
+		}
 
 		@Override
 		public long handle(RpcContext context) {
