@@ -33,7 +33,8 @@ import org.springframework.beans.factory.annotation.Value;
  * Proxy-based annotations of the contract, such as {@code @Cacheable},
  * {@code @Retryable}, {@code @Validated} and {@code @Observed}, work on every injected
  * client. The annotations have no effect on {@link RpcBroadcast} calls, or on a client
- * from {@link RpcClientFactory} unless a {@code @Bean} method returns it.
+ * from {@link RpcClientFactory} unless a {@code @Bean} method returns it. Spring retries
+ * neither futures nor suspend functions.
  * <p>
  * A call skips {@code @Cacheable}, and its {@code @CachePut} evicts the key, if the
  * client relays tokens or sends {@code RpcCallLocal} values, if the call has tags, or if

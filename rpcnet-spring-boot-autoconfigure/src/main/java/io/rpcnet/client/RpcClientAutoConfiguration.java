@@ -157,7 +157,7 @@ public final class RpcClientAutoConfiguration {
 				interceptors.orderedStream().toList(), CallObservers.monitor(accessLog, environment, monitors),
 				CallObservers.tracer(tracers), runtime.tokens().get(), regions.getIfAvailable(),
 				(contract) -> FallbackBeans.find(contract, beans, fallbacks), StartupWarnings.of(warnings));
-		beans.addBeanPostProcessor(new AdvisedClients(beans));
+		beans.addBeanPostProcessor(new AdvisedClients(beans, StartupWarnings.of(warnings)));
 		Readiness readiness = new Readiness(factory,
 				new RelayCheck(routes, application instanceof ReactiveWebApplicationContext));
 		application.addApplicationListener(readiness);

@@ -35,4 +35,9 @@ public enum ResultStyle {
 		return this == REACTIVE || this == SUSPENDING;
 	}
 
+	/** Return whether Spring's {@code @Retryable} sees the failure of such a result. */
+	public boolean isRetriedBySpring() {
+		return this == REACTIVE || this == PLAIN;
+	}
+
 }

@@ -180,11 +180,11 @@ public enum StartupWarning {
 
 	/**
 	 * {@code @RpcContract} is on a type that is not exported (an error),
-	 * {@code @ImportRpcClients} finds no contract, or {@code @RpcClient} is on a static
-	 * member.
+	 * {@code @ImportRpcClients} finds no contract, {@code @RpcClient} is on a static
+	 * member, or {@code @Retryable} is on a client's future method or suspend function.
 	 * <p>
 	 * Fix: Annotate the exported type, list the contracts or their packages in
-	 * {@code @ImportRpcClients}, or remove {@code static}.
+	 * {@code @ImportRpcClients}, remove {@code static}, or use RpcNet's own retries.
 	 */
 	INEFFECTIVE_ANNOTATION,
 

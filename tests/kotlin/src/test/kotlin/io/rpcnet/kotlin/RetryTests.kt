@@ -3,6 +3,7 @@ package io.rpcnet.kotlin
 import io.rpcnet.NodesExtension
 import io.rpcnet.RpcCallLocal
 import io.rpcnet.RpcContext
+import io.rpcnet.RpcContract
 import io.rpcnet.RpcException
 import io.rpcnet.RpcService
 import io.rpcnet.RpcStatus
@@ -15,10 +16,13 @@ import kotlinx.coroutines.runBlocking
 import org.aopalliance.intercept.MethodInterceptor
 import org.assertj.core.api.Assertions.assertThat
 import org.junit.jupiter.api.Test
+import org.junit.jupiter.api.extension.ExtendWith
 import org.junit.jupiter.api.extension.RegisterExtension
 import org.springframework.aop.support.NameMatchMethodPointcutAdvisor
 import org.springframework.beans.factory.config.BeanDefinition
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration
+import org.springframework.boot.test.system.CapturedOutput
+import org.springframework.boot.test.system.OutputCaptureExtension
 import org.springframework.context.annotation.Bean
 import org.springframework.context.annotation.Role
 import org.springframework.resilience.annotation.EnableResilientMethods
@@ -40,6 +44,31 @@ class RetryTests {
 		assertThat(tenants.current()).isEqualTo("acme in attempt 2")
 		assertThat(tenants.watch().toList()).containsExactly("acme in attempt 4")
 	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension::class)
+	fun retryableSuspendFunctionIsReported(output: CapturedOutput): Unit = runBlocking {
+		val node = nodes.start(Unretried::class.java, NodesExtension.seed(nodes.start(Service::class.java)))
+		val failure = runCatching { node.getBean(RetryableTenants::class.java).current() }.exceptionOrNull()
+		assertThat(failure).hasMessageContaining("The database restarts")
+		assertThat(output.all).contains("@Retryable has no effect on calls to [Tenants.current],")
+	}
+
+	@RpcContract(name = "Tenants")
+	interface RetryableTenants {
+
+		@Retryable(delay = 1)
+		suspend fun current(): String
+
+		@Retryable(delay = 1)
+		fun watch(): Flow<String>
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableResilientMethods
+	@ImportRpcClients(types = [RetryableTenants::class])
+	class Unretried
 
 	interface Tenants {
 

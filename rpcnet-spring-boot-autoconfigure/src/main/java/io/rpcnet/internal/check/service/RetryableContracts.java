@@ -54,6 +54,7 @@ final class RetryableContracts implements StartupCheck {
 		}
 		return contract.methods()
 			.stream()
+			.filter((method) -> method.result().style().isRetriedBySpring())
 			.filter((method) -> has(contract.type(), annotation) || has(method.javaMethod(), annotation))
 			.map(ContractMethod::route)
 			.toList();
