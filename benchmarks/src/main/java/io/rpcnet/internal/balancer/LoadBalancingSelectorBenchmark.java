@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -30,6 +29,7 @@ import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.strategy.Balancing;
 import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.client.MirrorConnection;
 import io.rpcnet.internal.net.EventLoops;
 
 /**
@@ -60,16 +60,11 @@ public class LoadBalancingSelectorBenchmark {
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
 	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null),
-			(address, member, fixed, trusted) -> Mono.just(socket()), () -> this.loops, new AtomicInteger()::addAndGet,
-			(label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
+			(address, member, fixed, trusted) -> Mono.just(new MirrorConnection()), () -> this.loops,
+			new AtomicInteger()::addAndGet, (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final LoadBalancingSelector selector = new LoadBalancingSelector(new NodeContract("benchmarks.Nothing", 1),
 			this.connections, Duration.ofSeconds(1), List.of());
-
-	private static RSocket socket() {
-		return new RSocket() {
-		};
-	}
 
 	/**
 	 * Connect.
@@ -84,8 +79,8 @@ public class LoadBalancingSelectorBenchmark {
 			.rpcAddress("127.0.0.1:" + (number + 1))
 			.weight(1 + number % this.weights)
 			.build();
-		NodeConnection connection = new NodeConnection(node, (called) -> Mono.just(socket()), this.loops.group().next(),
-				() -> {
+		NodeConnection connection = new NodeConnection(node, (called) -> Mono.just(new MirrorConnection()),
+				this.loops.group().next(), () -> {
 				}, NodeMonitor.NONE, null);
 		connection.start();
 		// Some answer faster than others, but none is slow

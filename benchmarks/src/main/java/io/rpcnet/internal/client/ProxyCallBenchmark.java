@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.rsocket.Payload;
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -61,7 +59,7 @@ public class ProxyCallBenchmark {
 	private final EventLoops loops = new EventLoops("benchmark", 1);
 
 	private final NodeConnections connections = new NodeConnections(new NodeDirectory(null, null),
-			(address, member, fixed, trusted) -> Mono.just(new Mirror()), () -> this.loops,
+			(address, member, fixed, trusted) -> Mono.just(new MirrorConnection()), () -> this.loops,
 			new AtomicInteger()::addAndGet, (label) -> NodeMonitor.NONE, SelectionRules.unrestricted(Balancing.PLAIN));
 
 	private final Calls calls = new ProxyRpcClientFactory(this.connections, PayloadCodecs.with(List.of()),
@@ -121,15 +119,6 @@ public class ProxyCallBenchmark {
 	 * @since 0.1.0
 	 */
 	public record Point(int x, int y) {
-
-	}
-
-	private static final class Mirror implements RSocket {
-
-		@Override
-		public Mono<Payload> requestResponse(Payload payload) {
-			return Mono.just(payload);
-		}
 
 	}
 

@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,7 +32,7 @@ import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.strategy.Candidates;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NodeReadiness;
@@ -263,9 +262,9 @@ public final class LoadBalancingSelector implements NodeSelector {
 	 * @param node the chosen node
 	 * @param socket the socket on which the call is about to be sent
 	 */
-	public boolean permits(NodeConnection node, RSocket socket) {
+	public boolean permits(NodeConnection node, ClientConnection socket) {
 		// The directors of another region apply their own rules
-		return this.rule == null || node.region() != null || permits(RpcConnectionFactory.serverNames(socket));
+		return this.rule == null || node.region() != null || permits(socket.serverNames());
 	}
 
 	/**

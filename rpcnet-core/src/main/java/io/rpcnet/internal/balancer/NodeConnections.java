@@ -14,7 +14,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.netty.util.concurrent.EventExecutor;
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -28,6 +27,7 @@ import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.strategy.NodeShares;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.control.ReadinessNotices;
 import io.rpcnet.internal.lifecycle.ClientResource;
 import io.rpcnet.internal.lifecycle.Suspendable;
@@ -60,7 +60,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 	private final FixedConnections fixed;
 
 	/** All open sockets, including those of retired connections. */
-	private final Set<RSocket> sockets = ConcurrentHashMap.newKeySet();
+	private final Set<ClientConnection> sockets = ConcurrentHashMap.newKeySet();
 
 	private final List<LoadBalancingSelector> selectors = new CopyOnWriteArrayList<>();
 
@@ -288,7 +288,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 				(fixedAddress != null) ? null : this.directory.directors());
 	}
 
-	private Mono<RSocket> connect(Node node, String address, @Nullable FixedAddress fixedAddress) {
+	private Mono<ClientConnection> connect(Node node, String address, @Nullable FixedAddress fixedAddress) {
 		if (this.directory.membership() instanceof DirectorNodes directors) {
 			directors.refreshSoon();
 		}
@@ -303,7 +303,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 			});
 	}
 
-	private void closed(RSocket socket) {
+	private void closed(ClientConnection socket) {
 		this.sockets.remove(socket);
 		this.open.accept(-1);
 	}
@@ -353,7 +353,7 @@ public final class NodeConnections implements ClientConnections, Suspendable, Cl
 		}
 	}
 
-	private static Mono<Void> close(RSocket socket) {
+	private static Mono<Void> close(ClientConnection socket) {
 		socket.dispose();
 		return socket.onClose().onErrorComplete();
 	}

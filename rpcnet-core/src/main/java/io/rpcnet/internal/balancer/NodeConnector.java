@@ -3,11 +3,11 @@ package io.rpcnet.internal.balancer;
 import java.util.List;
 import java.util.function.Predicate;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
+import io.rpcnet.internal.connection.ClientConnection;
 
 /**
  * Opens the connections of {@link NodeConnections}.
@@ -22,7 +22,7 @@ public interface NodeConnector {
 	 * @param trusted decides by the names in its certificate whether the node may get the
 	 * application's token in SETUP
 	 */
-	Mono<RSocket> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
+	Mono<ClientConnection> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
 			Predicate<List<String>> trusted);
 
 	/** Return what all new connections to members and directors wait for, or null. */

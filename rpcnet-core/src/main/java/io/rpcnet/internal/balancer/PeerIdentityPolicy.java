@@ -8,13 +8,12 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
@@ -84,9 +83,9 @@ public final class PeerIdentityPolicy {
 	 * @param label the label of the connected node
 	 * @throws ExcludedNodeException if it may not
 	 */
-	public void check(String contract, String label, RSocket connection) {
+	public void check(String contract, String label, ClientConnection connection) {
 		Rule rule = rule(contract);
-		String mismatch = (rule != null) ? rule.mismatch(RpcConnectionFactory.serverNames(connection)) : null;
+		String mismatch = (rule != null) ? rule.mismatch(connection.serverNames()) : null;
 		if (mismatch != null) {
 			throw new ExcludedNodeException("Node '%s' may not serve '%s': %s.".formatted(label, contract, mismatch));
 		}

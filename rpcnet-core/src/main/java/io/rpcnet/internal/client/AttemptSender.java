@@ -18,6 +18,7 @@ import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.node.PendingResponse;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
@@ -130,7 +131,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 		// Encode before begin(), so that an encoding failure does not
 		// count against the node
 		Payload request = this.call.isChannel() ? null : ClientPayloads.request(this.call, this.attempt, now);
-		RSocket socket = connection.begin();
+		ClientConnection socket = connection.begin();
 		if (socket != null) {
 			this.attempt.hold(connection);
 		}
@@ -152,7 +153,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 				: socket.requestChannel(ChannelRequest.payloads(this.call, this.attempt));
 	}
 
-	private CorePublisher<Payload> exchange(NodeConnection connection, RSocket socket, Payload request) {
+	private CorePublisher<Payload> exchange(NodeConnection connection, ClientConnection socket, Payload request) {
 		return switch (this.call.clientMethod().contractMethod().interaction()) {
 			case REQUEST_RESPONSE -> socket.requestResponse(request);
 			case FIRE_AND_FORGET -> sendOneWay(connection, socket, request).then(Mono.empty());
@@ -162,7 +163,7 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 
 	// Another region may have no worker. It can reject only a request with a response,
 	// and the call then goes to the next region
-	private static Mono<?> sendOneWay(NodeConnection connection, RSocket socket, Payload request) {
+	private static Mono<?> sendOneWay(NodeConnection connection, ClientConnection socket, Payload request) {
 		return (connection.region() != null) ? socket.requestResponse(request).doOnNext(Payload::release)
 				: socket.fireAndForget(request);
 	}

@@ -3,14 +3,13 @@ package io.rpcnet.internal.client;
 import java.util.Objects;
 import java.util.function.Supplier;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.cluster.AttachedMembers;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.security.VoucherSource;
 import io.rpcnet.internal.wire.BearerToken;
@@ -114,11 +113,11 @@ final class AttemptTokens {
 	}
 
 	// The node may have reconnected with another certificate since it was chosen
-	static boolean hasTokenFor(ClientCall call, Attempt attempt, RSocket socket) {
-		if (call.clientMethod().withholdsToken(RpcConnectionFactory.serverNames(socket))) {
+	static boolean hasTokenFor(ClientCall call, Attempt attempt, ClientConnection socket) {
+		if (call.clientMethod().withholdsToken(socket.serverNames())) {
 			return attempt.token() == null || attempt.token() == BearerToken.NOBODY;
 		}
-		return missingToken(call, attempt) == null || !RpcConnectionFactory.lacksToken(socket);
+		return missingToken(call, attempt) == null || !socket.lacksToken();
 	}
 
 }

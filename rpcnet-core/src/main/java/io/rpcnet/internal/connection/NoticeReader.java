@@ -40,7 +40,7 @@ public final class NoticeReader implements RSocket {
 
 	private volatile @Nullable ServerInstance instance;
 
-	NoticeReader() {
+	public NoticeReader() {
 		this.readiness = new AtomicReference<>(NodeReadiness.READY);
 		this.refusal = new AtomicReference<>("");
 		this.readinessChanges = Sinks.many().replay().latest();
@@ -53,14 +53,6 @@ public final class NoticeReader implements RSocket {
 		this.readiness = other.readiness;
 		this.refusal = other.refusal;
 		this.readinessChanges = other.readinessChanges;
-	}
-
-	/**
-	 * Return the notices of a connection. Only those of {@link RpcConnectionFactory} get
-	 * any.
-	 */
-	public static NoticeReader of(RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.notices() : new NoticeReader();
 	}
 
 	/** Report a drain, as if the server had sent the notice. */

@@ -1,5 +1,8 @@
 package io.rpcnet.internal.connection;
 
+import java.net.Inet6Address;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
@@ -16,6 +19,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.DroppedErrors;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.PacedFlux;
 import io.rpcnet.internal.frame.RequestResponseRequester;
@@ -28,7 +32,7 @@ import io.rpcnet.internal.wire.ServerInstance;
  * connection accepts them, and small request-response calls without rsocket-java's
  * requester.
  */
-class RequesterRSocket extends RSocketProxy {
+class RequesterRSocket extends RSocketProxy implements ClientConnection {
 
 	private static final Logger logger = LoggerFactory.getLogger(RequesterRSocket.class);
 
@@ -70,11 +74,13 @@ class RequesterRSocket extends RSocketProxy {
 		this(shared.source, shared.connection, shared.requester, new NoticeReader(shared.notices));
 	}
 
-	NoticeReader notices() {
+	@Override
+	public NoticeReader notices() {
 		return this.notices;
 	}
 
-	List<String> serverNames() {
+	@Override
+	public List<String> serverNames() {
 		return this.serverNames;
 	}
 
@@ -83,17 +89,42 @@ class RequesterRSocket extends RSocketProxy {
 		return (certificate != null) ? ChainCertificate.alternativeNames(certificate) : List.of();
 	}
 
-	@Nullable ServerIdentity serverIdentity() {
+	@Override
+	public @Nullable ServerIdentity serverIdentity() {
 		ServerInstance instance = this.notices.instance();
 		return (instance != null) ? new ServerIdentity(instance, this.subject, this.serverNames) : null;
 	}
 
-	boolean lacksToken() {
+	@Override
+	public boolean lacksToken() {
 		return this.lacksToken;
 	}
 
 	void setLacksToken(boolean lacksToken) {
 		this.lacksToken = lacksToken;
+	}
+
+	@Override
+	public boolean isIpv6() {
+		return this.connection.remoteAddress() instanceof InetSocketAddress server
+				&& server.getAddress() instanceof Inet6Address;
+	}
+
+	@Override
+	public void expire() {
+		this.connection.execute(this.notices::expire);
+	}
+
+	@Override
+	public void watchResponsiveness(ResponsivenessListener listener) {
+		UnresponsivePeerDetector.start(this.connection, listener);
+	}
+
+	@Override
+	public void reportUnsent(DroppedOneWayCalls dropped) {
+		SocketAddress peer = this.connection.remoteAddress();
+		this.connection.onOneWayDropped((reason) -> dropped.report(peer, reason));
+		this.connection.onInactive(dropped::summarize);
 	}
 
 	FrameConnection connection() {

@@ -1,8 +1,5 @@
 package io.rpcnet.internal.connection;
 
-import java.net.Inet6Address;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -18,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.connection.control.Attachment;
 import io.rpcnet.internal.connection.control.DirectorNotices;
 import io.rpcnet.internal.connection.control.DrainNotice;
@@ -36,7 +32,6 @@ import io.rpcnet.internal.wire.CallerIntroduction;
 import io.rpcnet.internal.wire.FramePayloads;
 import io.rpcnet.internal.wire.NodeReadiness;
 import io.rpcnet.internal.wire.OwnedPayload;
-import io.rpcnet.internal.wire.ServerIdentity;
 import io.rpcnet.internal.wire.ServerInstance;
 
 /**
@@ -54,12 +49,6 @@ import io.rpcnet.internal.wire.ServerInstance;
 public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullable TlsContext> tls, String dataMimeType,
 		Duration keepaliveInterval, Duration keepaliveMaxLifetime, FrameLimits limits,
 		Supplier<CallerIntroduction> introduction) {
-
-	/**
-	 * How long a server has sent nothing when {@link #watchResponsiveness} calls it
-	 * unresponsive.
-	 */
-	public static final Duration UNRESPONSIVE_AFTER = UnresponsivePeerDetector.UNRESPONSIVE_AFTER;
 
 	private static final Duration CONFIRM_TIMEOUT = Duration.ofSeconds(5);
 
@@ -81,7 +70,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * error if the server rejects, or does not respond within a few seconds
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
-	public Mono<RSocket> connect(String address) {
+	public Mono<ClientConnection> connect(String address) {
 		return connect(address, null);
 	}
 
@@ -91,7 +80,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * @return as {@link #connect(String)}
 	 * @see IntendedMemberCheck
 	 */
-	public Mono<RSocket> connect(String address, @Nullable String member) {
+	public Mono<ClientConnection> connect(String address, @Nullable String member) {
 		return connect(address, member, null, null, (names) -> true);
 	}
 
@@ -103,11 +92,12 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * any
 	 * @param token the token for calls over this connection that have none of their own,
 	 * or null
-	 * @param trusted receives the {@link #serverNames names} in the certificate
+	 * @param trusted receives the {@link ClientConnection#serverNames names} in the
+	 * certificate
 	 * @return as {@link #connect(String)}
-	 * @see #lacksToken
+	 * @see ClientConnection#lacksToken
 	 */
-	public Mono<RSocket> connect(String address, @Nullable String member, @Nullable String verifiedHost,
+	public Mono<ClientConnection> connect(String address, @Nullable String member, @Nullable String verifiedHost,
 			@Nullable BearerToken token, Predicate<List<String>> trusted) {
 		return open(target(address), verifiedHost).flatMap((channel) -> {
 			boolean withheld = token != null && !trusted.test(RequesterRSocket.serverNames(channel));
@@ -125,7 +115,7 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 	 * @return as {@link #connect(String)}
 	 * @throws IllegalArgumentException if the address is malformed
 	 */
-	public Mono<RSocket> connect(String address, String dataMimeType, @Nullable String verifiedHost) {
+	public Mono<ClientConnection> connect(String address, String dataMimeType, @Nullable String verifiedHost) {
 		return open(target(address), verifiedHost).flatMap((channel) -> setUp(channel, dataMimeType, null));
 	}
 
@@ -151,8 +141,8 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 		return setUp(connection, this.dataMimeType, confirmation.encode(), null, false);
 	}
 
-	Mono<RSocket> setUp(FrameConnection channel, String dataMimeType, @Nullable BearerToken token) {
-		return setUp(channel, dataMimeType, Unpooled.EMPTY_BUFFER, token, true).cast(RSocket.class);
+	Mono<ClientConnection> setUp(FrameConnection channel, String dataMimeType, @Nullable BearerToken token) {
+		return setUp(channel, dataMimeType, Unpooled.EMPTY_BUFFER, token, true).cast(ClientConnection.class);
 	}
 
 	private Mono<RequesterRSocket> setUp(FrameConnection channel, String dataMimeType, ByteBuf entries,
@@ -215,97 +205,6 @@ public record RpcConnectionFactory(Supplier<EventLoops> loops, Supplier<@Nullabl
 				FrameLimits.FRAGMENT_SIZE);
 		channel.dispatcher().handleStreams(requester);
 		return requester;
-	}
-
-	/**
-	 * Return the alternative names in the certificate of a connection's server.
-	 * @param connection the connection, opened by any factory
-	 * @return the names with their kinds, such as {@code DNS:localhost}; empty without
-	 * TLS
-	 */
-	public static List<String> serverNames(RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.serverNames() : List.of();
-	}
-
-	/**
-	 * Return the process that a connection has reached.
-	 * @param connection the connection, opened by any factory
-	 * @return null for a server of another project
-	 */
-	public static @Nullable ServerIdentity serverIdentity(@Nullable RSocket connection) {
-		return (connection instanceof RequesterRSocket requester) ? requester.serverIdentity() : null;
-	}
-
-	/**
-	 * Return whether a connection uses IPv6.
-	 * @param connection the connection, opened by any factory
-	 */
-	public static boolean isIpv6(RSocket connection) {
-		return connection instanceof RequesterRSocket requester
-				&& requester.connection().remoteAddress() instanceof InetSocketAddress server
-				&& server.getAddress() instanceof Inet6Address;
-	}
-
-	/**
-	 * Return whether the token was withheld when a connection was set up, so that each
-	 * request must carry it.
-	 * @param connection the connection, opened by any factory
-	 */
-	public static boolean lacksToken(@Nullable RSocket connection) {
-		return connection instanceof RequesterRSocket requester && requester.lacksToken();
-	}
-
-	/**
-	 * Ask for the replacement of a connection, by completing
-	 * {@link NoticeReader#expiring()}.
-	 * @param connection the connection, opened by any factory
-	 */
-	public static void expire(RSocket connection) {
-		if (connection instanceof RequesterRSocket requester) {
-			requester.connection().execute(requester.notices()::expire);
-		}
-	}
-
-	/**
-	 * Watch whether the server of a connection is unresponsive, as a frozen process is.
-	 * @param connection the connection, opened by any factory
-	 * @param listener called four times a second on the connection's event loop, until it
-	 * returns false or the connection is closed
-	 */
-	public static void watchResponsiveness(RSocket connection, ResponsivenessListener listener) {
-		if (connection instanceof RequesterRSocket requester) {
-			UnresponsivePeerDetector.start(requester.connection(), listener);
-		}
-	}
-
-	/**
-	 * Report the one-way calls that are still unsent when a connection closes.
-	 * @param connection a connection from this factory
-	 * @param dropped receives each call
-	 */
-	public static void reportUnsent(RSocket connection, DroppedOneWayCalls dropped) {
-		if (connection instanceof RequesterRSocket requester) {
-			SocketAddress peer = requester.connection().remoteAddress();
-			requester.connection().onOneWayDropped((reason) -> dropped.report(peer, reason));
-			requester.connection().onInactive(dropped::summarize);
-		}
-	}
-
-	/**
-	 * Is notified whether the server of a connection is unresponsive.
-	 */
-	@FunctionalInterface
-	public interface ResponsivenessListener {
-
-		/**
-		 * Handle the present state.
-		 * @param doubtful whether the server was asked with KEEPALIVE, and has not
-		 * responded yet
-		 * @param unresponsive whether it has not responded for a second
-		 * @return whether to continue watching
-		 */
-		boolean check(boolean doubtful, boolean unresponsive);
-
 	}
 
 }

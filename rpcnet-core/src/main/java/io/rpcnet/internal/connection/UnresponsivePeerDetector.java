@@ -30,18 +30,18 @@ final class UnresponsivePeerDetector implements Runnable {
 
 	private final FrameConnection connection;
 
-	private final RpcConnectionFactory.ResponsivenessListener listener;
+	private final ClientConnection.ResponsivenessListener listener;
 
 	private @Nullable Future<?> repeated;
 
 	private int quiet;
 
-	private UnresponsivePeerDetector(FrameConnection connection, RpcConnectionFactory.ResponsivenessListener listener) {
+	private UnresponsivePeerDetector(FrameConnection connection, ClientConnection.ResponsivenessListener listener) {
 		this.connection = connection;
 		this.listener = listener;
 	}
 
-	static void start(FrameConnection connection, RpcConnectionFactory.ResponsivenessListener listener) {
+	static void start(FrameConnection connection, ClientConnection.ResponsivenessListener listener) {
 		connection.execute(() -> new UnresponsivePeerDetector(connection, listener).start());
 	}
 

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 
 import io.netty.buffer.ByteBuf;
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
@@ -112,7 +111,7 @@ public final class WorkerLink {
 	 * @param whileDraining whether a worker that drains is also wanted
 	 * @return the lease, or null if the link cannot be used
 	 */
-	public synchronized @Nullable RSocket lease(boolean whileDraining) {
+	public synchronized @Nullable ClientConnection lease(boolean whileDraining) {
 		if (this.socket == null || this.retired || (this.draining && !whileDraining)) {
 			return null;
 		}

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
-import io.rsocket.RSocket;
 import io.rsocket.exceptions.RejectedSetupException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -23,6 +22,7 @@ import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.connection.Attachments;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.WorkerLink;
 import io.rpcnet.internal.connection.control.Attachment;
@@ -105,7 +105,7 @@ public final class AttachedWorkers implements Attachments {
 	 * @return the lease, an error if the worker drains or is gone, or null if this is the
 	 * address of a member
 	 */
-	public @Nullable Mono<RSocket> connect(String address) {
+	public @Nullable Mono<ClientConnection> connect(String address) {
 		return AttachedMembers.isAttached(address) ? lease(this.addresses, address, false) : null;
 	}
 
@@ -114,14 +114,14 @@ public final class AttachedWorkers implements Attachments {
 	 * @param id the id of the worker
 	 * @return the lease, or an error if the worker is gone
 	 */
-	public Mono<RSocket> borrow(String id) {
+	public Mono<ClientConnection> borrow(String id) {
 		return lease(this.workers, id, true);
 	}
 
-	private static Mono<RSocket> lease(Map<String, Attached> links, String key, boolean whileDraining) {
+	private static Mono<ClientConnection> lease(Map<String, Attached> links, String key, boolean whileDraining) {
 		return Mono.fromCallable(() -> {
 			Attached known = links.get(key);
-			RSocket lease = (known != null) ? known.link.lease(whileDraining) : null;
+			ClientConnection lease = (known != null) ? known.link.lease(whileDraining) : null;
 			if (lease == null) {
 				throw new ConnectException("The worker is no longer attached");
 			}

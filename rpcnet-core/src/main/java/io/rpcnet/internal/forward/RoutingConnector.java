@@ -4,7 +4,6 @@ import java.net.ConnectException;
 import java.util.List;
 import java.util.function.Predicate;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -12,6 +11,7 @@ import io.rpcnet.internal.balancer.NodeConnector;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.CachedToken;
 
@@ -33,10 +33,9 @@ public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedTok
 		DroppedOneWayCalls dropped) implements NodeConnector {
 
 	@Override
-	public Mono<RSocket> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
+	public Mono<ClientConnection> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
 			Predicate<List<String>> trusted) {
-		return open(address, member, fixed, trusted)
-			.doOnNext((socket) -> RpcConnectionFactory.reportUnsent(socket, this.dropped));
+		return open(address, member, fixed, trusted).doOnNext((socket) -> socket.reportUnsent(this.dropped));
 	}
 
 	@Override
@@ -44,9 +43,9 @@ public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedTok
 		return (this.token != null) ? this.token.obstacle() : null;
 	}
 
-	private Mono<RSocket> open(String address, @Nullable String member, @Nullable FixedAddress fixed,
+	private Mono<ClientConnection> open(String address, @Nullable String member, @Nullable FixedAddress fixed,
 			Predicate<List<String>> trusted) {
-		Mono<RSocket> worker = (this.attached != null) ? this.attached.connect(address) : null;
+		Mono<ClientConnection> worker = (this.attached != null) ? this.attached.connect(address) : null;
 		if (worker != null) {
 			return worker;
 		}
@@ -61,7 +60,7 @@ public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedTok
 				: Mono.error(new ConnectException("it is no longer an address of a director"));
 	}
 
-	private Mono<RSocket> openWithToken(String address, @Nullable String member, @Nullable String host,
+	private Mono<ClientConnection> openWithToken(String address, @Nullable String member, @Nullable String host,
 			Predicate<List<String>> trusted) {
 		if (this.token == null) {
 			return this.factory.connect(address, member, host, null, trusted);
@@ -71,11 +70,11 @@ public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedTok
 				.doOnNext((opened) -> replaceWith(version, opened)));
 	}
 
-	private static void replaceWith(CachedToken.Version version, RSocket opened) {
+	private static void replaceWith(CachedToken.Version version, ClientConnection opened) {
 		version.successor()
 			.asMono()
 			.takeUntilOther(opened.onClose().onErrorComplete())
-			.subscribe((next) -> RpcConnectionFactory.expire(opened));
+			.subscribe((next) -> opened.expire());
 	}
 
 }

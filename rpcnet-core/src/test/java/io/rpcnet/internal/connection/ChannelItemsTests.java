@@ -229,7 +229,7 @@ class ChannelItemsTests {
 		private final RSocket requester;
 
 		private Client() {
-			CompletableFuture<RSocket> connecting = TestConnections
+			CompletableFuture<ClientConnection> connecting = TestConnections
 				.factory(() -> null, () -> null, "application/cbor", NEVER, NEVER, MAX_PAYLOAD)
 				.setUp(this.wire.connection(), "application/cbor", null)
 				.toFuture();

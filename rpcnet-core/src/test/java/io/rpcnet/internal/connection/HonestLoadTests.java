@@ -17,7 +17,6 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.ClientAuth;
 import io.rsocket.Payload;
-import io.rsocket.RSocket;
 import io.rsocket.frame.SetupFrameCodec;
 import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
@@ -85,7 +84,7 @@ class HonestLoadTests {
 
 	@Test
 	void frozenServerIsNoticedSoonAfterALargeRequest() {
-		RSocket client = connect(SOON);
+		ClientConnection client = connect(SOON);
 		this.link.freeze();
 		client.requestResponse(text(200 * KB)).onErrorComplete().subscribe();
 		Awaitility.await().atMost(DETECTED).untilTrue(this.unresponsive);
@@ -93,7 +92,7 @@ class HonestLoadTests {
 
 	@Test
 	void callsOfAConnectionThatIsClosedForSilenceNameTheProperty() {
-		RSocket client = connect(Duration.ofSeconds(1));
+		ClientConnection client = connect(Duration.ofSeconds(1));
 		this.link.freeze();
 		Flux<Throwable> failures = Flux.merge(failure(client.requestResponse(text(1)).flux()),
 				failure(client.requestResponse(text(200 * KB)).flux()), failure(client.requestStream(text(1))));
@@ -107,7 +106,7 @@ class HonestLoadTests {
 
 	@Test
 	void otherLossDoesNotNameTheProperty() {
-		RSocket client = connect(SOON);
+		ClientConnection client = connect(SOON);
 		CompletableFuture<Throwable> failure = failure(client.requestStream(text(1))).toFuture();
 		this.link.cut();
 		assertThat(WireErrors.decode(failure.join(), "id", false)).hasMessageEndingWith("may have been executed.");
@@ -117,7 +116,7 @@ class HonestLoadTests {
 	@Tag("slow")
 	@ValueSource(ints = { KB, 100 * KB, 400 * KB })
 	void slowUploadIsNoSilence(int size) throws IOException {
-		RSocket client = connect(LIFETIME);
+		ClientConnection client = connect(LIFETIME);
 		this.link.setBandwidth(64 * KB);
 		Flux.range(0, 400 * KB / size).subscribe((i) -> client.fireAndForget(text(size)).subscribe());
 		Awaitility.await().atMost(SOON).until(() -> client.isDisposed() || uploaded() == 400 * KB);
@@ -127,7 +126,7 @@ class HonestLoadTests {
 
 	@Test
 	void slowDownloadIsNoSilence() throws IOException {
-		RSocket client = connect(LIFETIME);
+		ClientConnection client = connect(LIFETIME);
 		this.link.setBandwidth(128 * KB);
 		Flux<Payload> responses = Flux.range(0, 4)
 			.flatMap((i) -> client.requestResponse(DefaultPayload.create("#" + 100 * KB)));
@@ -140,7 +139,7 @@ class HonestLoadTests {
 	@Tag("slow")
 	void serverThatPausesReadingKeepsAClientThatReads() throws IOException {
 		// The operating system takes over a megabyte at a time, so progress shows seldom
-		RSocket client = connect(LIFETIME.multipliedBy(2));
+		ClientConnection client = connect(LIFETIME.multipliedBy(2));
 		this.link.setBandwidth(8 * 1024 * KB);
 		// The backlog grows for longer than the lifetime, and takes as long to shrink
 		Flux<Payload> responses = Flux.range(0, 1000)
@@ -151,7 +150,7 @@ class HonestLoadTests {
 
 	@Test
 	void payloadsAroundTheLongestFrameFit() {
-		RSocket client = connect(SOON);
+		ClientConnection client = connect(SOON);
 		Flux<Payload> responses = Flux.range(FrameLimits.FRAGMENT_SIZE - 40, 50)
 			.concatMap((size) -> Flux.concat(client.requestResponse(text(size)),
 					client.requestResponse(DefaultPayload.create("x".repeat(size - KB), "m".repeat(KB))),
@@ -162,7 +161,7 @@ class HonestLoadTests {
 
 	@Test
 	void lateFramesOfCancelledCallsAreNotUnexpected() {
-		RSocket client = connect(SOON);
+		ClientConnection client = connect(SOON);
 		this.link.setRoundTrip(Duration.ofMillis(10));
 		Flux.range(0, 1500)
 			.flatMap((i) -> Flux
@@ -177,7 +176,7 @@ class HonestLoadTests {
 	@Test
 	@Tag("slow")
 	void restOfRejectedPayloadsIsTolerated() {
-		RSocket client = connect(SOON);
+		ClientConnection client = connect(SOON);
 		client.fireAndForget(text(70 * MAX_PAYLOAD)).block(SOON);
 		Throwable failure = failure(client.requestResponse(text(70 * MAX_PAYLOAD)).flux()).block(SOON);
 		assertThat(WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED)).isTrue();
@@ -228,12 +227,12 @@ class HonestLoadTests {
 		assertThat(channel.finishAndReleaseAll()).isFalse();
 	}
 
-	private RSocket connect(Duration lifetime) {
-		RSocket client = TestConnections
+	private ClientConnection connect(Duration lifetime) {
+		ClientConnection client = TestConnections
 			.factory(() -> this.loops, () -> null, "application/cbor", Duration.ofMillis(250), lifetime, MAX_PAYLOAD)
 			.connect("127.0.0.1:" + this.link.port())
 			.block(SOON);
-		RpcConnectionFactory.watchResponsiveness(client, (doubtful, silent) -> {
+		client.watchResponsiveness((doubtful, silent) -> {
 			this.unresponsive.compareAndSet(false, silent);
 			return true;
 		});
@@ -252,7 +251,7 @@ class HonestLoadTests {
 		return DefaultPayload.create("x".repeat(size));
 	}
 
-	private void assertOpen(RSocket client) {
+	private void assertOpen(ClientConnection client) {
 		assertThat(client.requestResponse(text(1)).map(Payload::getDataUtf8).block(SOON)).isEqualTo("x");
 		assertThat(this.listener.closed()).isZero();
 	}

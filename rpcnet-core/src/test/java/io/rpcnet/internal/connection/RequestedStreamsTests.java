@@ -208,7 +208,7 @@ class RequestedStreamsTests {
 		private final List<Payload> items = new ArrayList<>();
 
 		private Client(boolean direct) {
-			CompletableFuture<RSocket> connecting = TestConnections
+			CompletableFuture<ClientConnection> connecting = TestConnections
 				.factory(() -> null, () -> null, "application/cbor", NEVER, NEVER, MAX_PAYLOAD)
 				.setUp(this.wire.connection(), "application/cbor", null)
 				.toFuture();

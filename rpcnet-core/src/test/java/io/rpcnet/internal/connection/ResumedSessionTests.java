@@ -18,7 +18,6 @@ import javax.net.ssl.X509TrustManager;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslProvider;
 import io.netty.pkitesting.X509Bundle;
-import io.rsocket.RSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -202,7 +201,7 @@ class ResumedSessionTests {
 		});
 	}
 
-	private static Mono<RSocket> connect(RevocableTls tls, SSLServerSocket listener) {
+	private static Mono<ClientConnection> connect(RevocableTls tls, SSLServerSocket listener) {
 		return TestConnections.factory(() -> loops, tls::context, "application/cbor", SOON, SOON, 1024 * 1024)
 			.connect("localhost:" + listener.getLocalPort(), "application/cbor", "localhost");
 	}

@@ -29,7 +29,7 @@ class SilentServerTests {
 	void serverThatAsksAndDoesNotRespondCountsAsLost() throws IOException {
 		try (EventLoops loops = new EventLoops("test-client", 1);
 				ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			CompletableFuture<RSocket> connecting = TestConnections
+			CompletableFuture<ClientConnection> connecting = TestConnections
 				.factory(() -> loops, () -> null, "application/cbor", Duration.ofMillis(50), Duration.ofSeconds(1),
 						1024)
 				.connect("127.0.0.1:" + listener.getLocalPort())

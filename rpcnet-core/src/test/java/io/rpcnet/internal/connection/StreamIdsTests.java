@@ -49,7 +49,7 @@ class StreamIdsTests {
 		EventLoops loops = new EventLoops("test-client", 1);
 		CloseableChannel server = RSocketServer.create(SocketAcceptor.forRequestResponse(Mono::just))
 			.bindNow(TcpServerTransport.create("127.0.0.1", 0));
-		RSocket client = TestConnections
+		ClientConnection client = TestConnections
 			.factory(() -> loops, () -> null, "application/cbor", Duration.ofMillis(50), SOON, 1024 * 1024)
 			.connect("127.0.0.1:" + server.address().getPort())
 			.block(SOON);
@@ -58,7 +58,7 @@ class StreamIdsTests {
 		ReflectionTestUtils.setField(ids, "streamId", Integer.MAX_VALUE / 8L * 7);
 		assertThat(client.requestResponse(DefaultPayload.create("echo")).map(Payload::getDataUtf8).block(SOON))
 			.isEqualTo("echo");
-		assertThat(NoticeReader.of(client).expiring().blockOptional(SOON)).isEmpty();
+		assertThat(client.notices().expiring().blockOptional(SOON)).isEmpty();
 		client.dispose();
 		server.dispose();
 		loops.close();

@@ -32,6 +32,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.scheduler.Schedulers;
 import reactor.test.StepVerifier;
 
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.wire.FrameAllocator;
@@ -68,7 +69,7 @@ class RequestResponseRequesterTests {
 	@BeforeEach
 	void connect() throws IOException {
 		this.listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-		CompletableFuture<RSocket> connecting = TestConnections
+		CompletableFuture<ClientConnection> connecting = TestConnections
 			.factory(() -> loops, () -> null, "application/cbor", Duration.ofMinutes(1), Duration.ofMinutes(2),
 					1024 * 1024)
 			.connect("127.0.0.1:" + this.listener.getLocalPort())

@@ -39,6 +39,7 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 import io.rpcnet.TestCertificates;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.connection.TestListener;
@@ -217,15 +218,16 @@ class TlsTests {
 		return connection;
 	}
 
-	private static Mono<RSocket> connection(TestListener listener, @Nullable SslBundle bundle, SslProvider provider) {
+	private static Mono<ClientConnection> connection(TestListener listener, @Nullable SslBundle bundle,
+			SslProvider provider) {
 		return connection(listener, (bundle != null) ? TestTls.of(bundle, ClientAuth.NONE, provider) : null);
 	}
 
-	private static Mono<RSocket> connection(TestListener listener, @Nullable TlsContext tls) {
+	private static Mono<ClientConnection> connection(TestListener listener, @Nullable TlsContext tls) {
 		return factory(tls).connect(listener.address());
 	}
 
-	private static Mono<RSocket> verified(String host, TestListener listener, TlsContext tls) {
+	private static Mono<ClientConnection> verified(String host, TestListener listener, TlsContext tls) {
 		return factory(tls).connect(listener.address(), "application/cbor", host);
 	}
 

@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.operations.RemoteNodeClient.Target;
 import io.rpcnet.internal.thread.RpcScheduler;
 
@@ -21,7 +21,7 @@ final class ConnectionCache {
 
 	private static final Duration IDLE = Duration.ofSeconds(15);
 
-	private final Function<Target, Mono<RSocket>> opener;
+	private final Function<Target, Mono<ClientConnection>> opener;
 
 	private final Map<Target, Kept> kept = new ConcurrentHashMap<>();
 
@@ -29,14 +29,14 @@ final class ConnectionCache {
 	 * Create an empty set.
 	 * @param opener opens a connection to a node
 	 */
-	ConnectionCache(Function<Target, Mono<RSocket>> opener) {
+	ConnectionCache(Function<Target, Mono<ClientConnection>> opener) {
 		this.opener = opener;
 	}
 
 	/**
 	 * Return the connection to a node, for no longer than ten seconds.
 	 */
-	Mono<RSocket> to(Target target) {
+	Mono<ClientConnection> to(Target target) {
 		return Mono.defer(() -> this.kept.compute(target,
 				(key, known) -> (known != null && !known.isClosed()) ? known : new Kept(key)).connection);
 	}
@@ -51,15 +51,15 @@ final class ConnectionCache {
 	 * Forget a connection that is closing. It takes no more requests, although its socket
 	 * may still be open.
 	 */
-	void discard(Target target, RSocket closing) {
+	void discard(Target target, ClientConnection closing) {
 		this.kept.computeIfPresent(target, (key, known) -> (known.open != closing) ? known : null);
 	}
 
 	private final class Kept {
 
-		private final Mono<RSocket> connection;
+		private final Mono<ClientConnection> connection;
 
-		private volatile @Nullable RSocket open;
+		private volatile @Nullable ClientConnection open;
 
 		// The source is cancelled when it has had no subscriber for the idle time
 		private Kept(Target target) {
@@ -74,7 +74,7 @@ final class ConnectionCache {
 		}
 
 		private boolean isClosed() {
-			RSocket opened = this.open;
+			ClientConnection opened = this.open;
 			return opened != null && opened.isDisposed();
 		}
 

@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
@@ -20,6 +19,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.cluster.AttachedMembers;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.view.Member;
 import io.rpcnet.internal.security.Caller;
@@ -51,14 +51,15 @@ public final class RemoteNodeClient {
 
 	private final ConnectionCache connections;
 
-	private final Function<String, Mono<RSocket>> attached;
+	private final Function<String, Mono<ClientConnection>> attached;
 
 	/**
 	 * Create the client. It opens connections on demand.
 	 * @param connections connects to a member
 	 * @param attached leases the connection of an attached worker, by its id
 	 */
-	public RemoteNodeClient(Function<Target, Mono<RSocket>> connections, Function<String, Mono<RSocket>> attached) {
+	public RemoteNodeClient(Function<Target, Mono<ClientConnection>> connections,
+			Function<String, Mono<ClientConnection>> attached) {
 		this.connections = new ConnectionCache(connections);
 		this.attached = attached;
 	}
@@ -101,11 +102,11 @@ public final class RemoteNodeClient {
 	 * Ask a node if its connection passes a check.
 	 * @param check receives the connection, and throws to prevent the request
 	 */
-	Mono<byte[]> ask(Node node, String route, byte[] argument, Caller caller, Consumer<RSocket> check) {
+	Mono<byte[]> ask(Node node, String route, byte[] argument, Caller caller, Consumer<ClientConnection> check) {
 		return ask(node, request(node, route, argument, caller, MAX_WAIT), MAX_WAIT, check);
 	}
 
-	private Mono<byte[]> ask(Node node, InternalRequest request, Duration maxWait, Consumer<RSocket> check) {
+	private Mono<byte[]> ask(Node node, InternalRequest request, Duration maxWait, Consumer<ClientConnection> check) {
 		String address = node.rpcAddress();
 		if (address == null) {
 			return Mono.error(
@@ -132,7 +133,7 @@ public final class RemoteNodeClient {
 	 * @return the responses as JSON, or an {@link RpcException}
 	 */
 	public Flux<byte[]> call(Member node, RouteMetadata route, byte[] arguments, boolean stream,
-			Consumer<RSocket> check) {
+			Consumer<ClientConnection> check) {
 		InternalRequest request = new InternalRequest(route, arguments, CallMetadata.newRequestId(), CALL, Map.of(),
 				null);
 		String address = Objects.requireNonNull(node.rpcAddress());
@@ -141,8 +142,8 @@ public final class RemoteNodeClient {
 					(ex) -> WireErrors.decode(ex, request.requestId(), true));
 	}
 
-	private static Function<RSocket, Publisher<byte[]>> checked(Consumer<RSocket> check,
-			Function<RSocket, Publisher<byte[]>> request) {
+	private static Function<ClientConnection, Publisher<byte[]>> checked(Consumer<ClientConnection> check,
+			Function<ClientConnection, Publisher<byte[]>> request) {
 		return (connection) -> Flux.defer(() -> {
 			check.accept(connection);
 			return request.apply(connection);
@@ -151,7 +152,7 @@ public final class RemoteNodeClient {
 
 	// A request that a closing connection did not send is retried on a new one
 	private Flux<byte[]> send(@Nullable String id, String label, String address,
-			Function<RSocket, Publisher<byte[]>> request) {
+			Function<ClientConnection, Publisher<byte[]>> request) {
 		if (id != null && AttachedMembers.isAttached(id)) {
 			return this.attached.apply(id)
 				.onErrorMap((ex) -> unreachable(label, address, ex))

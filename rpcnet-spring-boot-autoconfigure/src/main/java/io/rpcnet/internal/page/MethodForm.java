@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
 
-import io.rsocket.RSocket;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
@@ -20,7 +19,7 @@ import io.rpcnet.internal.cli.call.Payload;
 import io.rpcnet.internal.cli.json.Json;
 import io.rpcnet.internal.cli.page.CallResult;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.connection.NoticeReader;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.contract.CallerSignature;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.operations.NodeManagement;
@@ -73,8 +72,8 @@ record MethodForm(NodeManagement nodes, PageCatalog catalog, Supplier<PeerIdenti
 		throw failure;
 	}
 
-	private void requireAllowed(Member node, String contract, RSocket connection, NodeReadiness required) {
-		if (required.isBetterThan(NoticeReader.of(connection).readiness())) {
+	private void requireAllowed(Member node, String contract, ClientConnection connection, NodeReadiness required) {
+		if (required.isBetterThan(connection.notices().readiness())) {
 			throw new ExcludedNodeException("Node '%s' is not ready.".formatted(node.label()));
 		}
 		this.servers.get().check(contract, node.label(), connection);

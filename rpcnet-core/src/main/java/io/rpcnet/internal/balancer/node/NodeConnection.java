@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.concurrent.EventExecutor;
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,8 +22,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.call.NodeMonitor;
-import io.rpcnet.internal.connection.NoticeReader;
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.control.Attachment.Confirmation;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.net.Backoff;
@@ -72,7 +70,7 @@ public final class NodeConnection {
 
 	private volatile @Nullable Node primary;
 
-	private final Function<String, Mono<RSocket>> connector;
+	private final Function<String, Mono<ClientConnection>> connector;
 
 	private final EventExecutor timer;
 
@@ -89,7 +87,7 @@ public final class NodeConnection {
 
 	private final long created = System.nanoTime();
 
-	private volatile @Nullable RSocket socket;
+	private volatile @Nullable ClientConnection socket;
 
 	/** Belongs to the socket. */
 	private volatile @Nullable PendingResponses pending;
@@ -124,13 +122,13 @@ public final class NodeConnection {
 	 * @param directors the directors of which the node is one, or null if it executes the
 	 * calls itself
 	 */
-	public NodeConnection(Node node, Function<String, Mono<RSocket>> connector, EventExecutor timer, Listener listener,
-			NodeMonitor monitor, @Nullable DirectorNodes directors) {
+	public NodeConnection(Node node, Function<String, Mono<ClientConnection>> connector, EventExecutor timer,
+			Listener listener, NodeMonitor monitor, @Nullable DirectorNodes directors) {
 		this(node, connector, timer, listener, monitor, directors, new Backoff(), new NodeLoad());
 	}
 
-	private NodeConnection(Node node, Function<String, Mono<RSocket>> connector, EventExecutor timer, Listener listener,
-			NodeMonitor monitor, @Nullable DirectorNodes directors, Backoff backoff, NodeLoad load) {
+	private NodeConnection(Node node, Function<String, Mono<ClientConnection>> connector, EventExecutor timer,
+			Listener listener, NodeMonitor monitor, @Nullable DirectorNodes directors, Backoff backoff, NodeLoad load) {
 		this.node = node;
 		this.connector = connector;
 		this.timer = timer;
@@ -165,7 +163,8 @@ public final class NodeConnection {
 	 * Return the process that is connected, or null if there is none or it is unknown.
 	 */
 	public @Nullable ServerIdentity serverIdentity() {
-		return isUsable() ? RpcConnectionFactory.serverIdentity(this.socket) : null;
+		ClientConnection current = this.socket;
+		return (current != null && isUsable()) ? current.serverIdentity() : null;
 	}
 
 	/**
@@ -199,7 +198,8 @@ public final class NodeConnection {
 
 	/** Return whether the node has not got the application's token in SETUP. */
 	public boolean lacksToken() {
-		return RpcConnectionFactory.lacksToken(this.socket);
+		ClientConnection current = this.socket;
+		return current != null && current.lacksToken();
 	}
 
 	/** Return whether the connection was opened less than {@link #SETTLING} ago. */
@@ -213,8 +213,8 @@ public final class NodeConnection {
 
 	/** Return why the node refuses calls. Empty if it has given no reason. */
 	public String refusal() {
-		RSocket current = this.socket;
-		return (current != null) ? NoticeReader.of(current).refusal() : "";
+		ClientConnection current = this.socket;
+		return (current != null) ? current.notices().refusal() : "";
 	}
 
 	/** Return whether the node accepts calls, but has not been ready yet. */
@@ -251,7 +251,7 @@ public final class NodeConnection {
 		open().subscribe(this::opened, this::failed);
 	}
 
-	private Mono<RSocket> open() {
+	private Mono<ClientConnection> open() {
 		String address = this.node.rpcAddress();
 		// Deferred, because the connector throws if the node's address is invalid
 		return (address != null && !this.retired)
@@ -274,7 +274,7 @@ public final class NodeConnection {
 		return !isUsable() && firstResponse() != null;
 	}
 
-	private void opened(RSocket opened) {
+	private void opened(ClientConnection opened) {
 		this.pending = new PendingResponses(opened, name(), (this.directors != null) ? this.directors.maxWait() : null,
 				this.listener::doubted, () -> schedule(() -> this.listener.responsivenessChanged(this), PROBE_LAG));
 		if (this.socket != opened) {
@@ -282,7 +282,7 @@ public final class NodeConnection {
 		}
 		this.listener.authenticated();
 		this.openedAt = System.nanoTime();
-		this.announced = NoticeReader.of(opened).announced();
+		this.announced = opened.notices().announced();
 		this.socket = opened;
 		this.obstacle = null;
 		opened.onClose().onErrorComplete().doFinally((signal) -> lost(opened)).subscribe();
@@ -291,12 +291,12 @@ public final class NodeConnection {
 			return;
 		}
 		logger.debug("Connected to {}", name());
-		NoticeReader.of(opened).draining().subscribe(null, null, this::drains);
+		opened.notices().draining().subscribe(null, null, this::drains);
 		if (!this.retired) {
 			this.backoff.opened();
 			this.listener.opened();
 			completeFirstResponse();
-			NoticeReader.of(opened).expiring().subscribe(null, null, () -> expires(opened));
+			opened.notices().expiring().subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
 			followReadiness(opened);
 			if (this.directors != null) {
@@ -311,23 +311,20 @@ public final class NodeConnection {
 		}
 	}
 
-	private void followReadiness(RSocket opened) {
-		NoticeReader.of(opened)
-			.readinessChanges()
-			.takeUntilOther(opened.onClose().onErrorComplete())
-			.subscribe((state) -> {
-				if (this.socket == opened) {
-					setReadiness(opened, state);
-					this.listener.opened();
-					if (isYielding()) {
-						schedule(this.listener::changed, YIELDING);
-					}
+	private void followReadiness(ClientConnection opened) {
+		opened.notices().readinessChanges().takeUntilOther(opened.onClose().onErrorComplete()).subscribe((state) -> {
+			if (this.socket == opened) {
+				setReadiness(opened, state);
+				this.listener.opened();
+				if (isYielding()) {
+					schedule(this.listener::changed, YIELDING);
 				}
-			});
+			}
+		});
 	}
 
-	private void setReadiness(RSocket opened, NodeReadiness reported) {
-		ServerIdentity server = RpcConnectionFactory.serverIdentity(opened);
+	private void setReadiness(ClientConnection opened, NodeReadiness reported) {
+		ServerIdentity server = opened.serverIdentity();
 		// A runner may call the services of its own node
 		boolean own = reported == NodeReadiness.REFUSING && server != null && this.listener.isOwn(server.instance());
 		NodeReadiness state = own ? NodeReadiness.NOT_READY : reported;
@@ -341,19 +338,19 @@ public final class NodeConnection {
 	}
 
 	/** Set what calls must know of a socket before they can choose it. */
-	private void describe(RSocket opened) {
+	private void describe(ClientConnection opened) {
 		this.methods = new KnownMethods(opened, this.listener::changed);
-		this.serverNames = RpcConnectionFactory.serverNames(opened);
-		this.ipv6 = RpcConnectionFactory.isIpv6(opened);
-		setReadiness(opened, NoticeReader.of(opened).readiness());
+		this.serverNames = opened.serverNames();
+		this.ipv6 = opened.isIpv6();
+		setReadiness(opened, opened.notices().readiness());
 	}
 
-	private Flux<Confirmation> identify(RSocket opened) {
+	private Flux<Confirmation> identify(ClientConnection opened) {
 		return (this.directors != null)
-				? NoticeReader.of(opened).directors().takeUntilOther(opened.onClose().onErrorComplete()) : Flux.empty();
+				? opened.notices().directors().takeUntilOther(opened.onClose().onErrorComplete()) : Flux.empty();
 	}
 
-	private void identified(RSocket opened, Confirmation director) {
+	private void identified(ClientConnection opened, Confirmation director) {
 		if (this.socket == opened) {
 			this.announced = director;
 			this.listener.announced();
@@ -368,7 +365,7 @@ public final class NodeConnection {
 	public Mono<Void> move(Predicate<Confirmation> wanted) {
 		return open()
 			.flatMap((opened) -> identify(opened).next()
-				.takeUntilOther(NoticeReader.of(opened).draining())
+				.takeUntilOther(opened.notices().draining())
 				.timeout(LONGEST_ATTEMPT, Mono.empty(), RpcScheduler.TIMERS.get())
 				.filter(wanted)
 				.doOnNext((director) -> handOver(opened))
@@ -429,13 +426,13 @@ public final class NodeConnection {
 		return successor;
 	}
 
-	private void expires(RSocket expiring) {
+	private void expires(ClientConnection expiring) {
 		logger.debug("The connection to {} will be replaced", name());
 		this.backoff.ends();
 		later(() -> replace(expiring));
 	}
 
-	private void replace(RSocket expiring) {
+	private void replace(ClientConnection expiring) {
 		if (this.socket == expiring) {
 			open().subscribe(this::handOver, (failure) -> {
 				logger.debug("Cannot replace the connection to {} yet: {}", name(), Printable.text(failure));
@@ -444,7 +441,7 @@ public final class NodeConnection {
 		}
 	}
 
-	private void handOver(RSocket opened) {
+	private void handOver(ClientConnection opened) {
 		NodeConnection successor = successor(this.backoff);
 		// Open before it can be chosen, and chosen before this one is retired, so that a
 		// call always finds one of them
@@ -459,7 +456,7 @@ public final class NodeConnection {
 		}
 	}
 
-	private void lost(RSocket lost) {
+	private void lost(ClientConnection lost) {
 		if (this.socket == lost) {
 			this.socket = null;
 			this.announced = null;
@@ -518,7 +515,7 @@ public final class NodeConnection {
 	}
 
 	public boolean isUsable() {
-		RSocket current = this.socket;
+		ClientConnection current = this.socket;
 		return current != null && !this.retired && !current.isDisposed();
 	}
 
@@ -567,11 +564,11 @@ public final class NodeConnection {
 	 * @return the socket, which stays open until the call ends unless the connection is
 	 * lost; null when there is none, and the call has not begun
 	 */
-	public @Nullable RSocket begin() {
+	public @Nullable ClientConnection begin() {
 		// Count first, then check: retire() does it the other way round, so that one of
 		// the two sees the other
 		this.inFlight.incrementAndGet();
-		RSocket current = this.socket;
+		ClientConnection current = this.socket;
 		if (current == null || this.retired || current.isDisposed()) {
 			end();
 			return null;
@@ -592,7 +589,7 @@ public final class NodeConnection {
 	 */
 	public Mono<byte[]> send(InternalRequest request) {
 		return Mono.defer(() -> {
-			RSocket current = begin();
+			ClientConnection current = begin();
 			return (current != null) ? request.send(current).doFinally((signal) -> end()) : Mono.empty();
 		});
 	}
@@ -605,7 +602,7 @@ public final class NodeConnection {
 	}
 
 	private void closeWhenIdle() {
-		RSocket current = this.socket;
+		ClientConnection current = this.socket;
 		if (current != null && this.inFlight.get() == 0) {
 			current.dispose();
 		}

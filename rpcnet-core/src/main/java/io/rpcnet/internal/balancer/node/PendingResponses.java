@@ -5,12 +5,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.internal.connection.RpcConnectionFactory;
+import io.rpcnet.internal.connection.ClientConnection;
 
 /**
  * The attempts that have waited for some time for a response over one connection. While
@@ -26,7 +25,7 @@ final class PendingResponses {
 	 */
 	private static final int PROBES = 7;
 
-	private final RSocket socket;
+	private final ClientConnection socket;
 
 	private final String node;
 
@@ -57,7 +56,8 @@ final class PendingResponses {
 	 * @param doubted is run when the node might be about to become unresponsive
 	 * @param changed is run when the node has become unresponsive, or responds again
 	 */
-	PendingResponses(RSocket socket, String node, @Nullable Duration maxWait, Runnable doubted, Runnable changed) {
+	PendingResponses(ClientConnection socket, String node, @Nullable Duration maxWait, Runnable doubted,
+			Runnable changed) {
 		this.socket = socket;
 		this.node = node;
 		this.maxWait = maxWait;
@@ -91,7 +91,7 @@ final class PendingResponses {
 
 	private void watch() {
 		if (this.watched.compareAndSet(false, true)) {
-			RpcConnectionFactory.watchResponsiveness(this.socket, this::check);
+			this.socket.watchResponsiveness(this::check);
 		}
 	}
 
@@ -104,7 +104,7 @@ final class PendingResponses {
 		}
 		if (this.unresponsive != unresponsive) {
 			this.unresponsive = unresponsive;
-			this.unresponsiveSince = System.nanoTime() - RpcConnectionFactory.UNRESPONSIVE_AFTER.toNanos();
+			this.unresponsiveSince = System.nanoTime() - ClientConnection.UNRESPONSIVE_AFTER.toNanos();
 			logger.info(unresponsive ? "Node {} is unresponsive: calls go to other nodes until it responds"
 					: "Node {} is responding again", this.node);
 		}

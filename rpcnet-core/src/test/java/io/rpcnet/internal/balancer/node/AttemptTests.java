@@ -14,6 +14,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.connection.TestConnections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,14 +24,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class AttemptTests {
 
 	private final NodeConnection connection = new NodeConnection(
-			Node.builder("one", "one").rpcAddress("127.0.0.1:1").build(), (address) -> Mono.just(new RSocket() {
+			Node.builder("one", "one").rpcAddress("127.0.0.1:1").build(),
+			(address) -> Mono.just(TestConnections.of(new RSocket() {
 
 				@Override
 				public Mono<Void> onClose() {
 					return Mono.never();
 				}
 
-			}), ImmediateEventExecutor.INSTANCE, () -> {
+			})), ImmediateEventExecutor.INSTANCE, () -> {
 			}, NodeMonitor.NONE, null);
 
 	@Test

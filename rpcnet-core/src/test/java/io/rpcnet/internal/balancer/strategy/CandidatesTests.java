@@ -16,6 +16,7 @@ import io.rpcnet.cluster.NodeRole;
 import io.rpcnet.cluster.NodeState;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.connection.TestConnections;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -112,8 +113,9 @@ class CandidatesTests {
 	private static NodeConnection connection(Map<String, String> tags, Mono<RSocket> socket) {
 		Node node = new Node("id", "label", NodeRole.WORKER, NodeState.UP, null, null, "127.0.0.1:1", "", List.of(),
 				100, null, tags);
-		return new NodeConnection(node, (address) -> socket, ImmediateEventExecutor.INSTANCE, () -> {
-		}, NodeMonitor.NONE, null);
+		return new NodeConnection(node, (address) -> socket.map(TestConnections::of), ImmediateEventExecutor.INSTANCE,
+				() -> {
+				}, NodeMonitor.NONE, null);
 	}
 
 }

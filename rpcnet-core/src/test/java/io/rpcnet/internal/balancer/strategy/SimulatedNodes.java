@@ -20,6 +20,7 @@ import io.rpcnet.cluster.Node;
 import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.call.NodeMonitor;
+import io.rpcnet.internal.connection.TestConnections;
 
 /**
  * Nodes that answer after random times on a simulated clock, and the calls to them.
@@ -56,14 +57,14 @@ final class SimulatedNodes {
 	}
 
 	Simulated add(Node node, double millis) {
-		NodeConnection connection = new NodeConnection(node, (address) -> Mono.just(new RSocket() {
+		NodeConnection connection = new NodeConnection(node, (address) -> Mono.just(TestConnections.of(new RSocket() {
 
 			@Override
 			public Mono<Void> onClose() {
 				return Mono.never();
 			}
 
-		}), ImmediateEventExecutor.INSTANCE, () -> {
+		})), ImmediateEventExecutor.INSTANCE, () -> {
 		}, NodeMonitor.NONE, null);
 		connection.start();
 		Simulated added = new Simulated(connection, millis);

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
-import io.rpcnet.internal.connection.NoticeReader;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.connection.TestListener;
 import io.rpcnet.internal.frame.RawPeer;
@@ -57,13 +57,13 @@ class DrainNoticesTests {
 
 			});
 		}).bindNow(TcpServerTransport.create("127.0.0.1", 0));
-		RSocket client = TestConnections
+		ClientConnection client = TestConnections
 			.factory(() -> loops, () -> null, "application/cbor", Duration.ofSeconds(5), Duration.ofSeconds(15),
 					1024 * 1024)
 			.connect("127.0.0.1:" + server.address().getPort())
 			.block(SOON);
 		AtomicBoolean draining = new AtomicBoolean();
-		NoticeReader.of(client).draining().subscribe(null, null, () -> draining.set(true));
+		client.notices().draining().subscribe(null, null, () -> draining.set(true));
 		RSocket pusher = connected.asMono().block(SOON);
 		push(pusher, new byte[0]);
 		push(pusher, new byte[] { 1 });
@@ -85,11 +85,12 @@ class DrainNoticesTests {
 	void typedClientAsksForNotices() {
 		EventLoops loops = new EventLoops("test-client", 1);
 		try (TestListener listener = new TestListener(null)) {
-			RSocket client = TestConnections.factory(() -> loops, () -> null, "application/cbor", SOON, SOON, 1024)
+			ClientConnection client = TestConnections
+				.factory(() -> loops, () -> null, "application/cbor", SOON, SOON, 1024)
 				.connect(listener.address())
 				.block(SOON);
 			listener.notices().begin(() -> SOON);
-			assertThat(NoticeReader.of(client).draining().toFuture()).succeedsWithin(SOON);
+			assertThat(client.notices().draining().toFuture()).succeedsWithin(SOON);
 		}
 		finally {
 			loops.close();

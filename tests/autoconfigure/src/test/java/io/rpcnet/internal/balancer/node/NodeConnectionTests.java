@@ -242,9 +242,10 @@ class NodeConnectionTests {
 
 	@Test
 	void whenConnectionIsRetiredThenNoCallBegins() {
-		NodeConnection connection = new NodeConnection(workers.get(0).node(), (address) -> Mono.just(new RSocket() {
-		}), loops.group().next(), () -> {
-		}, NodeMonitor.NONE, null);
+		NodeConnection connection = new NodeConnection(workers.get(0).node(),
+				(address) -> Mono.just(TestConnections.of(new RSocket() {
+				})), loops.group().next(), () -> {
+				}, NodeMonitor.NONE, null);
 		connection.start();
 		assertThat(connection.begin()).isNotNull();
 		connection.end();
@@ -296,7 +297,7 @@ class NodeConnectionTests {
 			}
 		};
 		NodeConnection connection = new NodeConnection(FixedMembership.node("closing", "127.0.0.1:1", Map.of()),
-				(address) -> Mono.just(closed), delays, () -> {
+				(address) -> Mono.just(TestConnections.of(closed)), delays, () -> {
 				}, NodeMonitor.NONE, null);
 		connection.start();
 		Awaitility.await().atMost(SOON).until(() -> delays.millis.size() > 5);
