@@ -6,7 +6,7 @@ import tools.jackson.databind.exc.MismatchedInputException;
 
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Causes;
-import io.rpcnet.internal.wire.InterruptedCallException;
+import io.rpcnet.internal.wire.LimitException;
 
 /**
  * Why a call has failed, as far as one side can tell.
@@ -26,7 +26,7 @@ public record CallFailure(RpcStatus status, Reason reason, String subject, @Null
 	public static boolean isExpected(RpcStatus status, @Nullable Throwable cause) {
 		return status == RpcStatus.CANCELLED || status == RpcStatus.INVALID_ARGUMENT || status == RpcStatus.NOT_FOUND
 				|| ResponseStatuses.isMapped(cause)
-				|| (status == RpcStatus.ABORTED && InterruptedCallException.isDrainedStream(cause));
+				|| (status == RpcStatus.ABORTED && LimitException.find(cause).equals(LimitException.STREAM_DRAIN));
 	}
 
 	/**

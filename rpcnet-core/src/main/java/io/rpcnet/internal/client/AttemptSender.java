@@ -5,7 +5,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.rsocket.Payload;
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CorePublisher;
@@ -21,7 +20,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
  * Selects the node for one attempt of a call, sends the request, and receives the
@@ -220,28 +219,28 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	/** Retry the call if the failure of this attempt allows it, or else end the call. */
-	final void retryOrFail(Throwable failure) {
+	final void retryOrFail(Throwable thrown) {
 		this.attempt.release();
-		boolean unexecuted = WireErrors.isRejectedUnexecuted(failure);
+		RemoteFailure failure = RemoteFailure.of(thrown);
 		NodeConnection called = this.attempt.chosen();
 		if (isOver() || called == null || !RetryClassifier.lacksMethod(this.call, failure)) {
-			retryOrFail(failure, unexecuted);
+			retryOrFail(failure);
 			return;
 		}
 		this.call.clientMethod()
 			.selector()
 			.methodMissing(called)
-			.subscribe(null, (ex) -> fail(failure), () -> retryOrFail(failure, unexecuted));
+			.subscribe(null, (ex) -> fail(thrown), () -> retryOrFail(failure));
 	}
 
-	private void retryOrFail(Throwable failure, boolean unexecuted) {
-		if (isOver() || !tryRetry(failure, unexecuted)) {
-			fail(failure);
+	private void retryOrFail(RemoteFailure failure) {
+		if (isOver() || !tryRetry(failure)) {
+			fail(failure.cause());
 		}
 	}
 
-	private boolean tryRetry(Throwable failure, boolean unexecuted) {
-		RetryReason reason = RetryClassifier.classify(this.call, failure, unexecuted,
+	private boolean tryRetry(RemoteFailure failure) {
+		RetryReason reason = RetryClassifier.classify(this.call, failure,
 				() -> retriesOrCreate().canGoElsewhere(this.attempt, failure));
 		return (reason != null || this.call.retries() != null) && retriesOrCreate().recover(this, reason, failure);
 	}

@@ -19,7 +19,7 @@ import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.codec.MethodErrors;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.log.Causes;
-import io.rpcnet.internal.wire.RemoteMessages;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -168,7 +168,7 @@ final class ClientFailures {
 		// The called node decides who may read its messages
 		return remote
 				? new CallFailure(status, Reason.REMOTE,
-						(status != RpcStatus.RESOURCE_EXHAUSTED) ? "" : RemoteMessages.limit(cause), null)
+						(status != RpcStatus.RESOURCE_EXHAUSTED) ? "" : LimitException.find(cause), null)
 				: classifyLocal(call, status, cause);
 	}
 

@@ -17,7 +17,7 @@ import io.rpcnet.client.RpcFallback;
 import io.rpcnet.internal.codec.UnwritableValueException;
 import io.rpcnet.internal.log.Causes;
 import io.rpcnet.internal.log.WarningThrottle;
-import io.rpcnet.internal.wire.RemoteMessages;
+import io.rpcnet.internal.wire.LimitException;
 
 /**
  * The {@link RpcFallback} of a contract, and the failures to which it applies.
@@ -63,7 +63,7 @@ public record ClientFallback(Supplier<RpcFallback<?>> bean, WarningThrottle warn
 
 	private static boolean isOversizedRequest(RpcException failure) {
 		return Causes.include(failure, UnwritableValueException.class)
-				|| RemoteMessages.exceedsServerPayloadLimit(failure);
+				|| LimitException.exceeds(failure, LimitException.REQUEST_SIZE);
 	}
 
 	/** Return how often the fallback has responded to calls of a method. */

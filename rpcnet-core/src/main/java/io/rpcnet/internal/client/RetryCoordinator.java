@@ -22,7 +22,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
  * Tracks the attempts of one call, and decides whether and when another attempt follows.
@@ -118,7 +118,7 @@ final class RetryCoordinator {
 	 * been ready yet may get the call
 	 * @return false if the call has failed
 	 */
-	boolean recover(AttemptSender failed, @Nullable RetryReason classified, Throwable failure) {
+	boolean recover(AttemptSender failed, @Nullable RetryReason classified, RemoteFailure failure) {
 		boolean unexecuted = classified == RetryReason.UNEXECUTED || RetryClassifier.isRejected(this.call, failure);
 		RetryReason reason = classified;
 		NodeConnection lastResort;
@@ -142,10 +142,10 @@ final class RetryCoordinator {
 				return !this.decided;
 			}
 			avoid(failed.attempt(), reason, failure);
-			this.failure = failure;
+			this.failure = failure.cause();
 			next = open(failed);
 		}
-		RpcStatus status = ClientFailures.decode(this.call, failure).status();
+		RpcStatus status = ClientFailures.decode(this.call, failure.cause()).status();
 		if (reason == RetryReason.UNEXECUTED) {
 			failed.attempt().responded(latency(), status, System.nanoTime());
 		}
@@ -184,8 +184,8 @@ final class RetryCoordinator {
 	/**
 	 * Return the time until the next attempt in nanoseconds, or -1 if there must be none.
 	 */
-	private long delay(Attempt failed, RetryReason reason, Throwable failure) {
-		if (WireErrors.isWithoutMemory(failure)) {
+	private long delay(Attempt failed, RetryReason reason, RemoteFailure failure) {
+		if (failure.isWithoutMemory()) {
 			return canGoElsewhere(failed, failure) ? 0 : inTime(memoryDelay());
 		}
 		if (reason == RetryReason.UNEXECUTED) {
@@ -198,7 +198,8 @@ final class RetryCoordinator {
 		if (reason == RetryReason.LOST) {
 			return (++this.lost < MAX_LOST) ? 0 : -1;
 		}
-		long delay = inTime(this.policy.delay(this.sent, ClientFailures.decode(this.call, failure).retryAfter()));
+		long delay = inTime(
+				this.policy.delay(this.sent, ClientFailures.decode(this.call, failure.cause()).retryAfter()));
 		return (delay >= 0 && this.budget.tryTake(this.policy.budgetPercent(), System.nanoTime())) ? delay : -1;
 	}
 
@@ -221,22 +222,22 @@ final class RetryCoordinator {
 	 * Return whether a node lacks the method, or a region a worker. Each is asked only
 	 * once, so the number of such attempts needs no limit.
 	 */
-	private static boolean isAskedOnce(Attempt failed, Throwable failure) {
+	private static boolean isAskedOnce(Attempt failed, RemoteFailure failure) {
 		NodeConnection called = failed.chosen();
-		return WireErrors.isWithoutWorker(failure) || (WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED)
-				&& called != null && called.directors() == null);
+		return failure.isWithoutWorker()
+				|| (failure.hasStatus(RpcStatus.UNIMPLEMENTED) && called != null && called.directors() == null);
 	}
 
 	/**
 	 * Return whether a call that a node has rejected without executing it can go to
 	 * another node. Always true if the node drains, because a replacement may join.
 	 */
-	boolean canGoElsewhere(Attempt rejected, Throwable failure) {
+	boolean canGoElsewhere(Attempt rejected, RemoteFailure failure) {
 		NodeConnection called = rejected.chosen();
-		if (WireErrors.isNotForwarded(failure)) {
+		if (failure.isNotForwarded()) {
 			return called != null && findDirectorWithMoreWorkers(called);
 		}
-		boolean lacking = WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
+		boolean lacking = failure.hasStatus(RpcStatus.UNIMPLEMENTED);
 		if (called == null || !(lacking || isFull(failure))) {
 			return true;
 		}
@@ -275,13 +276,13 @@ final class RetryCoordinator {
 		return found;
 	}
 
-	private static boolean isFull(Throwable failure) {
-		return WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED) || WireErrors.isWithoutMemory(failure);
+	private static boolean isFull(RemoteFailure failure) {
+		return failure.hasStatus(RpcStatus.RESOURCE_EXHAUSTED) || failure.isWithoutMemory();
 	}
 
-	private void avoid(Attempt failed, RetryReason reason, Throwable failure) {
+	private void avoid(Attempt failed, RetryReason reason, RemoteFailure failure) {
 		NodeConnection chosen = failed.chosen();
-		if (chosen == null || failure instanceof NotExecutedException) {
+		if (chosen == null || failure.kind() == RemoteFailure.Kind.UNSENT) {
 			return;
 		}
 		if (reason == RetryReason.UNEXECUTED && !isFull(failure)) {
@@ -293,9 +294,9 @@ final class RetryCoordinator {
 	}
 
 	/** Return the id of a node that has rejected the call, or the name of its region. */
-	private static String rejecting(NodeConnection chosen, Throwable failure) {
+	private static String rejecting(NodeConnection chosen, RemoteFailure failure) {
 		String region = chosen.region();
-		boolean all = WireErrors.isWithoutWorker(failure) || WireErrors.hasStatus(failure, RpcStatus.UNIMPLEMENTED);
+		boolean all = failure.isWithoutWorker() || failure.hasStatus(RpcStatus.UNIMPLEMENTED);
 		return (region != null && all) ? region : chosen.node().id();
 	}
 
@@ -350,7 +351,7 @@ final class RetryCoordinator {
 		}
 		RpcException failure = ClientFailures.attemptTimedOut(this.call);
 		late.abandon();
-		if (!recover(late, RetryReason.TIMEOUT, failure)) {
+		if (!recover(late, RetryReason.TIMEOUT, RemoteFailure.of(failure))) {
 			late.fail(failure);
 		}
 	}
@@ -372,7 +373,7 @@ final class RetryCoordinator {
 
 	private void notSent(AttemptSender next, Throwable thrown) {
 		if (thrown instanceof NotExecutedException) {
-			if (!recover(next, RetryReason.UNEXECUTED, thrown)) {
+			if (!recover(next, RetryReason.UNEXECUTED, RemoteFailure.of(thrown))) {
 				next.fail(thrown);
 			}
 			return;

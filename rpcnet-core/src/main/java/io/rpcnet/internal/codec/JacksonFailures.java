@@ -21,6 +21,7 @@ import io.rpcnet.internal.codec.jackson.JacksonMappers;
 import io.rpcnet.internal.codec.jackson.RejectedValueException;
 import io.rpcnet.internal.codec.stream.CborTags;
 import io.rpcnet.internal.log.Causes;
+import io.rpcnet.internal.wire.LimitException;
 
 /**
  * Turns exceptions of Jackson into {@link RpcException}s. Their messages reach logs and
@@ -53,7 +54,8 @@ record JacksonFailures(String mimeType, String type) {
 		if (Causes.include(cause, FileTypes.TooLargeException.class)) {
 			return new UnwritableValueException(new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 					"The files in a value of type %s exceed the payload limit: send them as a stream of bytes, or raise 'rpcnet.server.max-payload-size' and 'rpcnet.client.max-payload-size' on both sides."
-						.formatted(this.type)));
+						.formatted(this.type),
+					new LimitException(request ? LimitException.REQUEST_SIZE : LimitException.RESPONSE_SIZE)));
 		}
 		if (isTooDeep(cause)) {
 			return new UnwritableValueException(

@@ -23,7 +23,7 @@ import io.rpcnet.internal.connection.control.DrainNotice;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.OwnedPayload;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
  * One connection of an attached worker. The worker introduces itself, and serves the
@@ -109,7 +109,7 @@ final class DirectorLink {
 				this.links.redundant();
 			}
 			else if (Exceptions.from(0, frame) instanceof RSocketErrorException rejection) {
-				this.links.rejected(this, String.valueOf(WireErrors.message(rejection)));
+				this.links.rejected(this, RemoteFailure.of(rejection).message());
 			}
 		}
 		context.close();

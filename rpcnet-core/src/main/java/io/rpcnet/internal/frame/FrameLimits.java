@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.wire.LimitException;
 
 /**
  * How much a peer may send, in bytes, and the properties that set it.
@@ -123,32 +124,34 @@ public record FrameLimits(int maxFrame, int maxPayload, int maxMetadata, int max
 		}
 		if (data > this.maxPayload) {
 			return exhausted("The payload is larger than %d bytes: send less at a time, or raise '%s' on the receiver."
-				.formatted(this.maxPayload, payloadKey()), false);
+				.formatted(this.maxPayload, payloadKey()), false, payloadKey());
 		}
 		return null;
 	}
 
 	RpcException tooMuchMetadata(String subject) {
 		return exhausted("%s has more than %d bytes of metadata: send less, or raise '%s' on the receiver."
-			.formatted(subject, this.maxMetadata, metadataKey()), false);
+			.formatted(subject, this.maxMetadata, metadataKey()), false, metadataKey());
 	}
 
 	RpcException tooMuchHeld() {
-		return exhausted(("The connection has more than %d bytes of partly received payloads: send "
-				+ "fewer at a time, or raise '%s' on the receiver.")
-			.formatted(maxHeld(), payloadKey()), true);
+		return exhausted(
+				("The connection has more than %d bytes of partly received payloads: send "
+						+ "fewer at a time, or raise '%s' on the receiver.")
+					.formatted(maxHeld(), payloadKey()),
+				true, payloadKey());
 	}
 
 	RpcException tooManyStreams() {
-		String advice = areOfClient() ? ""
-				: ", or raise '" + this.prefix + ".max-requests-per-connection' on the receiver";
+		String key = areOfClient() ? "" : this.prefix + ".max-requests-per-connection";
+		String advice = key.isEmpty() ? "" : ", or raise '" + key + "' on the receiver";
 		return exhausted("The connection has more than %d partly received payloads: send fewer at a time%s."
-			.formatted(this.maxStreams, advice), true);
+			.formatted(this.maxStreams, advice), true, key);
 	}
 
-	static RpcException exhausted(String message, boolean retryable) {
+	private static RpcException exhausted(String message, boolean retryable, String property) {
 		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), retryable,
-				null, null);
+				null, new LimitException(property));
 	}
 
 }

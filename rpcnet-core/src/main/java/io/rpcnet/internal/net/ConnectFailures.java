@@ -9,7 +9,7 @@ import io.rsocket.RSocketErrorException;
 
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.tls.TlsFailures;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
  * Explains why a connection was not opened.
@@ -31,7 +31,7 @@ public final class ConnectFailures {
 	 */
 	public static String of(Throwable failure) {
 		if (failure instanceof RSocketErrorException error) {
-			return "rejected the connection: " + line(WireErrors.message(error));
+			return "rejected the connection: " + line(RemoteFailure.of(error).message());
 		}
 		if (failure instanceof ClosedChannelException) {
 			return "closed the connection without sending any data.";

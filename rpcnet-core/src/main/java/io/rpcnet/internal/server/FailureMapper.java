@@ -28,6 +28,7 @@ import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.FailureOrigin;
 import io.rpcnet.internal.wire.InterruptedCallException;
 import io.rpcnet.internal.wire.NotExecutedException;
+import io.rpcnet.internal.wire.RemoteFailure;
 import io.rpcnet.internal.wire.WireErrors;
 import io.rpcnet.service.RpcExceptionMapper;
 
@@ -92,7 +93,7 @@ public record FailureMapper(List<RpcExceptionMapper> mappers, MessageSource mess
 	// A nested call has failed with a business error that is in no contract
 	private static boolean isUndeclaredError(Throwable failure) {
 		return failure instanceof RpcException known && known.isBusinessError() && known.getCause() != null
-				&& WireErrors.origin(known.getCause()) == FailureOrigin.UNDECLARED_ERROR;
+				&& RemoteFailure.of(known.getCause()).origin() == FailureOrigin.UNDECLARED_ERROR;
 	}
 
 	private @Nullable RpcException mapAnnotated(Throwable failure, ServiceMethod called) {

@@ -76,11 +76,9 @@ final class ServerFailureClassifier {
 	}
 
 	private static String limit(Throwable rejection) {
-		LimitException reached = Causes.find(rejection, LimitException.class);
-		if (reached != null) {
-			return reached.property();
-		}
-		return Causes.include(rejection, RejectedExecutionException.class) ? HandlerTask.MAX_THREADS : "";
+		String reached = LimitException.find(rejection);
+		return (reached.isEmpty() && Causes.include(rejection, RejectedExecutionException.class))
+				? HandlerTask.MAX_THREADS : reached;
 	}
 
 }

@@ -1,11 +1,9 @@
 package io.rpcnet.internal.wire;
 
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 
 import io.rsocket.exceptions.CustomRSocketException;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.JsonNode;
 
 /**
  * An ERROR frame of one stream. An overloaded node rejects many calls, so the data is
@@ -14,17 +12,16 @@ import tools.jackson.databind.JsonNode;
 @SuppressWarnings("serial")
 final class ErrorFrameException extends CustomRSocketException {
 
-	private final transient AtomicReference<@Nullable JsonNode> parsed = new AtomicReference<>();
+	private final transient AtomicReference<@Nullable RemoteFailure> parsed = new AtomicReference<>();
 
 	ErrorFrameException(int errorCode, String data) {
 		super(errorCode, data);
 	}
 
-	/** Return the data as JSON, which the caller must not change. */
-	JsonNode data(Function<@Nullable String, ? extends JsonNode> parser) {
-		JsonNode known = this.parsed.get();
+	RemoteFailure failure() {
+		RemoteFailure known = this.parsed.get();
 		if (known == null) {
-			known = parser.apply(getMessage());
+			known = RemoteFailure.read(this);
 			this.parsed.set(known);
 		}
 		return known;

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 import io.rpcnet.InternalRpcException;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.log.Causes;
 
 /**
  * The failure of a call that a stopping server or its handler interrupts. The ERROR frame
@@ -14,16 +13,13 @@ import io.rpcnet.internal.log.Causes;
  */
 public final class InterruptedCallException extends RpcException {
 
-	private final boolean drainedStream;
-
 	/**
 	 * Create the failure.
 	 * @param message what happened, and what to do
-	 * @param drainedStream whether a drain ends a stream
+	 * @param limit the limit that has ended the call, or null
 	 */
-	public InterruptedCallException(String message, boolean drainedStream) {
-		super(RpcStatus.ABORTED, message);
-		this.drainedStream = drainedStream;
+	public InterruptedCallException(String message, @Nullable LimitException limit) {
+		super(RpcStatus.ABORTED, message, limit);
 	}
 
 	/**
@@ -33,13 +29,6 @@ public final class InterruptedCallException extends RpcException {
 	public InterruptedCallException(RpcException thrown) {
 		super(InternalRpcException.copyDetails(thrown, new RpcException(RpcStatus.ABORTED,
 				String.valueOf(thrown.getMessage()), thrown.type(), false, null, thrown.retryAfter(), thrown)));
-		this.drainedStream = false;
-	}
-
-	/** Return whether the drain of this or another node has ended a stream. */
-	public static boolean isDrainedStream(@Nullable Throwable failure) {
-		InterruptedCallException own = Causes.find(failure, InterruptedCallException.class);
-		return (own != null && own.drainedStream) || RemoteMessages.isDrainedStream(failure);
 	}
 
 }

@@ -1,12 +1,10 @@
 package io.rpcnet.internal.wire;
 
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -36,7 +34,7 @@ import io.rpcnet.RpcStatus;
 
 /**
  * Converts failures to ERROR frames and back. The status is the error code of the frame,
- * and the other fields are JSON in its data.
+ * and the other fields are JSON in its data, which {@link RemoteFailure} reads.
  */
 public final class WireErrors {
 
@@ -74,10 +72,6 @@ public final class WireErrors {
 
 	/** How rsocket-java's failure after its keepalive timeout starts. It has no type. */
 	private static final String SILENCE = "No keep-alive acks for ";
-
-	/** The statuses of calls that a node may reject without executing them. */
-	private static final Set<RpcStatus> REJECTIONS = EnumSet.of(RpcStatus.UNAVAILABLE, RpcStatus.UNIMPLEMENTED,
-			RpcStatus.RESOURCE_EXHAUSTED);
 
 	private WireErrors() {
 	}
@@ -137,80 +131,6 @@ public final class WireErrors {
 				? new ErrorFrameException(code, ErrorFrameCodec.dataUtf8(frame)) : Exceptions.from(streamId, frame);
 	}
 
-	/** Return where a call has failed, given the failure from RSocket. */
-	public static FailureOrigin origin(Throwable failure) {
-		if (failure instanceof RSocketErrorException) {
-			return FailureOrigin.of(data(failure));
-		}
-		return (failure instanceof NotExecutedException) ? FailureOrigin.REJECTION : FailureOrigin.UNKNOWN;
-	}
-
-	/**
-	 * Return whether the server rejected a call without executing it.
-	 * @param failure the failure from RSocket
-	 * @return whether the call may be sent to another node, even if it is not idempotent
-	 */
-	public static boolean isRejectedUnexecuted(Throwable failure) {
-		return failure instanceof RSocketErrorException error
-				&& REJECTIONS.contains(RpcStatus.ofErrorCode(error.errorCode()))
-				&& !data(error).path("executed").asBoolean(true);
-	}
-
-	/**
-	 * Return whether the server responded with a status.
-	 * @param failure the failure from RSocket, or of this side
-	 * @return false for failures of this side
-	 */
-	public static boolean hasStatus(Throwable failure, RpcStatus status) {
-		return failure instanceof RSocketErrorException error && error.errorCode() == status.errorCode();
-	}
-
-	/**
-	 * Return whether a region rejected a call because it has no worker for it.
-	 * @param failure the failure from RSocket, or of this side
-	 * @return whether no director of the region will execute the call
-	 */
-	public static boolean isWithoutWorker(Throwable failure) {
-		return NotExecutedException.NO_WORKER.equals(type(failure));
-	}
-
-	/**
-	 * Return whether a director has waited for a worker in vain.
-	 * @param failure the failure from RSocket
-	 * @return whether the call may be sent to a director that has other workers
-	 */
-	public static boolean isNotForwarded(Throwable failure) {
-		return hasStatus(failure, RpcStatus.UNAVAILABLE) && !data(failure).path("forwarded").asBoolean(true);
-	}
-
-	/**
-	 * Return whether a node rejected a large request because it has no memory for it now.
-	 * @param failure the failure from RSocket
-	 * @return whether the node will probably take the request a little later
-	 */
-	public static boolean isWithoutMemory(Throwable failure) {
-		return NotExecutedException.NO_MEMORY.equals(type(failure));
-	}
-
-	private static String type(Throwable failure) {
-		return (failure instanceof RpcException known) ? known.type()
-				: (failure instanceof RSocketErrorException error) ? data(error).path("type").asString("") : "";
-	}
-
-	/**
-	 * Return whether a call was interrupted, so that it is unknown whether it was
-	 * executed: the connection was lost, or the server stopped before it could respond.
-	 * @param failure the failure from RSocket
-	 * @return whether the call may be sent to another node if it is idempotent
-	 */
-	public static boolean isInterrupted(Throwable failure) {
-		return isLoss(failure) || (failure instanceof RSocketErrorException error && isInterrupted(error, data(error)));
-	}
-
-	private static boolean isInterrupted(RSocketErrorException error, JsonNode data) {
-		return error.errorCode() == RpcStatus.ABORTED.errorCode() && data.path("retryable").isMissingNode();
-	}
-
 	/**
 	 * Encode the data of an ERROR frame.
 	 * @param failure the failure
@@ -240,6 +160,12 @@ public final class WireErrors {
 		if (failure.isBusinessError()) {
 			node.put("business", true);
 		}
+		// With another status, the application has replaced the failure
+		String limit = (failure.status() == RpcStatus.RESOURCE_EXHAUSTED || failure.status() == RpcStatus.ABORTED)
+				? LimitException.find(failure) : "";
+		if (!limit.isEmpty()) {
+			node.put("limit", shorten(limit, MAX_NAME_LENGTH));
+		}
 		return node;
 	}
 
@@ -264,7 +190,7 @@ public final class WireErrors {
 		ObjectNode shortened = json.createObjectNode()
 			.put("message", shorten(received.path("message").asString(data), MAX_MESSAGE_LENGTH));
 		for (String name : List.of("status", "requestId", "type", "retryable", "retryAfterMillis", "executed",
-				"started", "nested", "forwarded", "business", "details")) {
+				"started", "nested", "forwarded", "business", "limit", "details")) {
 			JsonNode value = received.get(name);
 			int limit = name.equals("details") ? MAX_MESSAGE_LENGTH : MAX_NAME_LENGTH;
 			if (value != null && ByteBufUtil.utf8Bytes(value.toString()) <= limit) {
@@ -285,11 +211,12 @@ public final class WireErrors {
 	public static RSocketErrorException forward(Throwable failure, String requestId) {
 		Throwable first = (failure instanceof RpcException && failure.getCause() != null) ? failure.getCause()
 				: failure;
-		if (isLoss(first)) {
-			return encode(new InterruptedCallException(lost(first), false), requestId);
+		RemoteFailure received = RemoteFailure.of(first);
+		if (received.kind() == RemoteFailure.Kind.LOST) {
+			return encode(new InterruptedCallException(lost(first), null), requestId);
 		}
 		if (first instanceof RSocketErrorException error) {
-			return hasStatus(error, RpcStatus.RESOURCE_EXHAUSTED) ? withoutExecuted(error) : error;
+			return received.hasStatus(RpcStatus.RESOURCE_EXHAUSTED) ? withoutExecuted(error) : error;
 		}
 		if (first instanceof NotExecutedException rejected) {
 			return encode(rejected, requestId);
@@ -337,12 +264,13 @@ public final class WireErrors {
 		if (failure instanceof RpcException known) {
 			return (known.requestId() != null) ? known : withId(known, requestId);
 		}
-		if (isLoss(failure)) {
+		RemoteFailure received = RemoteFailure.of(failure);
+		if (received.kind() == RemoteFailure.Kind.LOST) {
 			return new RpcException(RpcStatus.ABORTED, lost(failure), RpcStatus.ABORTED.type(), idempotent, requestId,
 					failure);
 		}
-		if (failure instanceof RSocketErrorException error) {
-			return decodeFrame(error, requestId, idempotent, details, rebuilt);
+		if (received.kind() == RemoteFailure.Kind.RESPONSE) {
+			return decodeFrame(received, requestId, idempotent, details, rebuilt);
 		}
 		return new RpcException(RpcStatus.INTERNAL, unforeseen(failure), RpcStatus.INTERNAL.type(), false, requestId,
 				failure);
@@ -370,12 +298,6 @@ public final class WireErrors {
 		return isSilence(failure) ? LOST_IN_SILENCE : LOST;
 	}
 
-	private static boolean isLoss(Throwable failure) {
-		// Codes below APPLICATION_ERROR are errors of the connection
-		return failure instanceof ClosedChannelException || (failure instanceof RSocketErrorException error
-				&& error.errorCode() > 0 && error.errorCode() < ErrorFrameCodec.APPLICATION_ERROR);
-	}
-
 	private static String unforeseen(Throwable failure) {
 		Matcher reserved = RESERVED.matcher(String.valueOf(failure.getMessage()));
 		return (failure instanceof IllegalArgumentException && reserved.matches())
@@ -384,45 +306,21 @@ public final class WireErrors {
 				: "The call failed: " + failure;
 	}
 
-	/**
-	 * Return the message of an ERROR frame.
-	 * @param error the failure from RSocket
-	 * @return the message, or the whole data if it is not JSON
-	 */
-	public static String message(RSocketErrorException error) {
-		return message(data(error), error);
-	}
-
-	/**
-	 * Return the details of an ERROR frame without decoding them.
-	 * @param failure the failure from RSocket, or of this side
-	 * @return the details as JSON, or null if there are none
-	 */
-	public static @Nullable String details(@Nullable Throwable failure) {
-		JsonNode details = (failure instanceof RSocketErrorException) ? data(failure).get("details") : null;
-		return (details != null && !details.isNull()) ? details.toString() : null;
-	}
-
 	private static RpcException withId(RpcException failure, String requestId) {
 		return InternalRpcException.copyDetails(failure,
 				new RpcException(failure.status(), String.valueOf(failure.getMessage()), failure.type(),
 						failure.isRetryable(), requestId, failure.retryAfter(), failure));
 	}
 
-	private static RpcException decodeFrame(RSocketErrorException error, String requestId, boolean idempotent,
+	private static RpcException decodeFrame(RemoteFailure frame, String requestId, boolean idempotent,
 			@Nullable Function<String, @Nullable EncodedDetails> details, Predicate<String> rebuilt) {
-		RpcStatus status = RpcStatus.ofErrorCode(error.errorCode());
-		JsonNode node = data(error);
-		boolean retryable = isInterrupted(error, node) ? idempotent : status.isRetryable();
-		Object data = (details != null && node.hasNonNull("details")) ? details.apply(node.get("details").toString())
-				: null;
-		boolean business = node.path("business").asBoolean(false)
-				&& (status == RpcStatus.INVALID_ARGUMENT || status == RpcStatus.NOT_FOUND);
-		String type = node.path("type").asString(status.type());
-		return InternalRpcException.create(status, message(node, error), type,
-				node.path("retryable").asBoolean(retryable) && (idempotent || !type.equals(DROPPED_RESPONSE)),
-				node.path("requestId").asString(requestId), retryAfter(node.path("retryAfterMillis")), error, data,
-				business, !business || !rebuilt.test(type));
+		boolean retryable = (frame.retryable() != null) ? frame.retryable()
+				: frame.isInterrupted() ? idempotent : frame.status().isRetryable();
+		Object data = (details != null && frame.details() != null) ? details.apply(frame.details()) : null;
+		return InternalRpcException.create(frame.status(), frame.message(), frame.type(),
+				retryable && (idempotent || !frame.type().equals(DROPPED_RESPONSE)),
+				Objects.requireNonNullElse(frame.requestId(), requestId), frame.retryAfter(), frame.cause(), data,
+				frame.business(), !frame.business() || !rebuilt.test(frame.type()));
 	}
 
 	/**
@@ -438,22 +336,7 @@ public final class WireErrors {
 			.collect(Collectors.toMap(Map.Entry::getKey, (field) -> field.getValue().toString()));
 	}
 
-	private static @Nullable Duration retryAfter(JsonNode millis) {
-		long value = millis.asLong(-1);
-		return (value >= 0) ? Duration.ofMillis(value) : null;
-	}
-
-	private static String message(JsonNode data, RSocketErrorException error) {
-		return data.path("message")
-			.asString((error.getMessage() != null) ? error.getMessage() : "The peer gave no reason");
-	}
-
-	private static JsonNode data(Throwable failure) {
-		return (failure instanceof ErrorFrameException frame) ? frame.data(WireErrors::parse)
-				: parse(failure.getMessage());
-	}
-
-	private static ObjectNode parse(@Nullable String data) {
+	static ObjectNode parse(@Nullable String data) {
 		try {
 			JsonNode node = json.readTree((data != null) ? data : "");
 			return (node instanceof ObjectNode object) ? object : json.createObjectNode();

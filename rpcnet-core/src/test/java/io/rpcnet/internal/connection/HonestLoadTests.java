@@ -38,6 +38,7 @@ import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TestTls;
 import io.rpcnet.internal.tls.TlsContext;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.RemoteFailure;
 import io.rpcnet.internal.wire.WireErrors;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -179,7 +180,7 @@ class HonestLoadTests {
 		ClientConnection client = connect(SOON);
 		client.fireAndForget(text(70 * MAX_PAYLOAD)).block(SOON);
 		Throwable failure = failure(client.requestResponse(text(70 * MAX_PAYLOAD)).flux()).block(SOON);
-		assertThat(WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED)).isTrue();
+		assertThat(RemoteFailure.of(failure).hasStatus(RpcStatus.RESOURCE_EXHAUSTED)).isTrue();
 		// Its fragments take turns with the rest of the one-way call
 		Flux.range(0, 70).concatMap((i) -> client.requestResponse(text(MAX_PAYLOAD))).blockLast(SOON);
 		assertOpen(client);

@@ -3,7 +3,8 @@ package io.rpcnet.internal.frame;
 import org.junit.jupiter.api.Test;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.wire.RemoteMessages;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.internal.wire.WireErrors;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,15 +20,15 @@ class FrameLimitsTests {
 	void excessIsRecognizedOnlyForItsSide() {
 		RpcException request = this.server.excess(0, 2049);
 		RpcException response = FrameLimits.ofClient(1024, 2048, 1).excess(0, 2049);
-		assertThat(RemoteMessages.exceedsServerPayloadLimit(received(request))).isTrue();
-		assertThat(RemoteMessages.exceedsClientPayloadLimit(received(request))).isFalse();
-		assertThat(RemoteMessages.exceedsClientPayloadLimit(received(response))).isTrue();
-		assertThat(RemoteMessages.exceedsServerPayloadLimit(received(response))).isFalse();
+		assertThat(LimitException.exceeds(received(request), LimitException.REQUEST_SIZE)).isTrue();
+		assertThat(LimitException.exceeds(received(request), LimitException.RESPONSE_SIZE)).isFalse();
+		assertThat(LimitException.exceeds(received(response), LimitException.RESPONSE_SIZE)).isTrue();
+		assertThat(LimitException.exceeds(received(response), LimitException.REQUEST_SIZE)).isFalse();
 	}
 
 	@Test
 	void fullConnectionIsNoExcess() {
-		assertThat(RemoteMessages.exceedsServerPayloadLimit(received(this.server.tooMuchHeld()))).isFalse();
+		assertThat(LimitException.exceeds(received(this.server.tooMuchHeld()), LimitException.REQUEST_SIZE)).isFalse();
 	}
 
 	@Test
@@ -36,8 +37,16 @@ class FrameLimitsTests {
 	}
 
 	@Test
-	void messageOfALocalFailureIsNotRead() {
-		assertThat(RemoteMessages.exceedsServerPayloadLimit(this.server.excess(0, 2049))).isFalse();
+	void messageNamesNoLimit() {
+		String message = this.server.excess(0, 2049).getMessage();
+		assertThat(LimitException.find(received(new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message)))).isEmpty();
+	}
+
+	@Test
+	void limitIsPassedOnWithItsStatusOnly() {
+		RpcException nested = received(this.server.excess(0, 2049));
+		assertThat(LimitException.find(received(nested))).isEqualTo(LimitException.REQUEST_SIZE);
+		assertThat(LimitException.find(received(new RpcException(RpcStatus.INTERNAL, "Failed", nested)))).isEmpty();
 	}
 
 	private static RpcException received(RpcException sent) {

@@ -5,6 +5,7 @@ import java.util.function.Function;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.ResponseStatuses;
+import io.rpcnet.internal.wire.RemoteFailure;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -20,7 +21,7 @@ record CallFailures(String requestId, boolean idempotent) implements Function<Th
 	@Override
 	public RpcException apply(Throwable thrown) {
 		RpcException failure = WireErrors.decode(thrown, this.requestId, this.idempotent);
-		return switch (WireErrors.origin(thrown)) {
+		return switch (RemoteFailure.of(thrown).origin()) {
 			case REJECTION, BEFORE_HANDLER, UNDECLARED_ERROR -> failure;
 			case NESTED_CALL -> ofNestedCall(failure);
 			case UNKNOWN -> (Problems.invitesRetry(failure) && !this.idempotent && failure.retryAfter() == null)

@@ -16,9 +16,9 @@ import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.web.HttpFailures;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.internal.wire.NotExecutedException;
-import io.rpcnet.internal.wire.RemoteMessages;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
  * Describes failures as problem details, and logs the messages that callers do not
@@ -63,7 +63,7 @@ public final class Problems {
 			.put("status", status.value());
 		if (status.is4xxClientError()) {
 			problem.put("detail", failure.getMessage());
-			String details = WireErrors.details(failure.getCause());
+			String details = (failure.getCause() != null) ? RemoteFailure.of(failure.getCause()).details() : null;
 			if (details != null) {
 				problem.putRawValue("details", new RawValue(details));
 			}
@@ -110,10 +110,10 @@ public final class Problems {
 
 	// For a payload that is too large, a 429 would invite retries that cannot succeed
 	private static HttpStatus exhausted(RpcException failure) {
-		if (RemoteMessages.exceedsServerPayloadLimit(failure)) {
+		if (LimitException.exceeds(failure, LimitException.REQUEST_SIZE)) {
 			return HttpStatus.CONTENT_TOO_LARGE;
 		}
-		return RemoteMessages.exceedsClientPayloadLimit(failure) ? HttpStatus.INTERNAL_SERVER_ERROR
+		return LimitException.exceeds(failure, LimitException.RESPONSE_SIZE) ? HttpStatus.INTERNAL_SERVER_ERROR
 				: HttpStatus.TOO_MANY_REQUESTS;
 	}
 

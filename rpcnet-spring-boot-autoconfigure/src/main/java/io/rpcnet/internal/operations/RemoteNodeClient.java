@@ -28,6 +28,7 @@ import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.InternalRequest;
 import io.rpcnet.internal.wire.NotExecutedException;
+import io.rpcnet.internal.wire.RemoteFailure;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.Voucher;
 import io.rpcnet.internal.wire.WireErrors;
@@ -114,7 +115,7 @@ public final class RemoteNodeClient {
 		}
 		Mono<byte[]> response = send(node.id(), node.label(), address, checked(check, request::send)).singleOrEmpty();
 		// The connection may be one that the node has just closed
-		return response.onErrorResume(WireErrors::isInterrupted, (lost) -> response)
+		return response.onErrorResume((failure) -> RemoteFailure.of(failure).isInterrupted(), (lost) -> response)
 			.timeout(maxWait, RpcScheduler.TIMERS.get())
 			.onErrorMap(TimeoutException.class,
 					(ex) -> new RpcException(RpcStatus.DEADLINE_EXCEEDED,

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.rsocket.Payload;
-import io.rsocket.RSocket;
 import io.rsocket.util.DefaultPayload;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -56,6 +55,7 @@ import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.internal.codec.PayloadCodecs;
+import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.security.CallGate;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.wire.BearerToken;
@@ -198,7 +198,7 @@ class WithheldTokensTests {
 				RouteMetadata.Destination.THIS_REGION);
 		Payload request = DefaultPayload.create(argument.getBytes(StandardCharsets.UTF_8),
 				ByteBufUtil.getBytes(metadata));
-		Mono<RSocket> connection = withholding.getBean(ClientRuntime.class)
+		Mono<ClientConnection> connection = withholding.getBean(ClientRuntime.class)
 			.sockets()
 			.get()
 			.connect(rpc(to), null, null, token, (names) -> true);

@@ -4,8 +4,7 @@ import java.util.regex.Pattern;
 
 /**
  * The parts of messages by which the CLI and the web UI recognize failures that have no
- * separate status. Released nodes send these texts, so they must not change. The texts
- * that nodes match are in {@code RemoteMessages} of the core module.
+ * separate status. Released nodes send these texts, so they must not change.
  */
 public final class NodeMessages {
 

@@ -17,7 +17,7 @@ import reactor.util.retry.Retry;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.thread.RpcScheduler;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
  * What is known of the methods of the node at the other end of a connection. They never
@@ -102,7 +102,7 @@ public final class KnownMethods {
 	}
 
 	private static boolean isBusy(Throwable failure) {
-		return WireErrors.hasStatus(failure, RpcStatus.RESOURCE_EXHAUSTED);
+		return RemoteFailure.of(failure).hasStatus(RpcStatus.RESOURCE_EXHAUSTED);
 	}
 
 	private void learn(Set<NodeMethod> methods) {

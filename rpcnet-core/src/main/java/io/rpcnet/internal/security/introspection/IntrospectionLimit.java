@@ -16,6 +16,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.security.SecurityKeys;
 import io.rpcnet.internal.security.TokenFailures;
+import io.rpcnet.internal.wire.LimitException;
 
 /**
  * Runs introspections, and limits how many run, wait and fail. Successes have no rate
@@ -124,7 +125,8 @@ final class IntrospectionLimit implements AutoCloseable {
 		}
 		if (exceeded) {
 			throw new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
-					"Too many invalid tokens have arrived, the limit set by '" + MAX_FAILURES + "': try again later.");
+					"Too many invalid tokens have arrived, the limit set by '" + MAX_FAILURES + "': try again later.",
+					new LimitException(MAX_FAILURES));
 		}
 	}
 

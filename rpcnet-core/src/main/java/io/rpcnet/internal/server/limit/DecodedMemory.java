@@ -10,6 +10,7 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.DecodedSize;
 import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
@@ -101,13 +102,12 @@ public final class DecodedMemory {
 		return (before + bytes <= limit) ? new Reservation(budget, bytes, retained) : null;
 	}
 
-	// By the name of the property, callers and gateways recognize an oversized request
 	private RpcException tooLarge() {
 		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 				("The payload is within 'rpcnet.server.max-payload-size', but its decoded form is too large for "
 						+ "the receiver's heap of %d MB: send less at a time, or raise -Xmx on the receiver.")
 					.formatted(this.heap / MEGABYTE),
-				RpcStatus.RESOURCE_EXHAUSTED.type(), false, null, null);
+				RpcStatus.RESOURCE_EXHAUSTED.type(), false, null, new LimitException(LimitException.REQUEST_SIZE));
 	}
 
 	/** Return the bytes of all reservations. */

@@ -22,6 +22,7 @@ import io.rpcnet.internal.log.StartupWarning;
 import io.rpcnet.internal.log.StartupWarnings;
 import io.rpcnet.internal.thread.RpcThreads;
 import io.rpcnet.internal.wire.InterruptedCallException;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.lifecycle.LifecycleProperties;
 import io.rpcnet.lifecycle.RpcDrain;
 
@@ -179,11 +180,11 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		return Collections.max(List.of(this.times.drainTimeout(), this.times.streamDrainTimeout()));
 	}
 
-	private static RpcException cut(String key, boolean stream) {
+	private static RpcException cut(String key) {
 		return new InterruptedCallException(
-				"The node is draining and has cut off the call, because it took longer than 'rpcnet.lifecycle.%s'. The call may have been executed."
+				"The node is draining and has cut off the call, because it took longer than '%s'. The call may have been executed."
 					.formatted(key),
-				stream);
+				new LimitException(key));
 	}
 
 	/**
@@ -251,10 +252,10 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 			}
 			boolean idle = CoordinatedDrain.this.node.isIdle();
 			if (!idle && streamsLate) {
-				this.streams += CoordinatedDrain.this.node.calls().cutStreams(cut("stream-drain-timeout", true));
+				this.streams += CoordinatedDrain.this.node.calls().cutStreams(cut(LimitException.STREAM_DRAIN));
 			}
 			if (!idle && requestsLate) {
-				this.requests += CoordinatedDrain.this.node.calls().cutRequests(cut("drain-timeout", false));
+				this.requests += CoordinatedDrain.this.node.calls().cutRequests(cut("rpcnet.lifecycle.drain-timeout"));
 			}
 			if ((idle || (streamsLate && requestsLate)) && !awaitsHandlers()) {
 				end();

@@ -34,10 +34,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
- * Tests that real nodes send the texts of {@link RemoteMessages} and
- * {@link NodeMessages}, and do not depend on them for their own rejections.
+ * Tests that real nodes name their limits in {@link RemoteFailure}, and send the texts of
+ * {@link NodeMessages}.
  */
-class RemoteMessagesTests {
+class RemoteFailureTests {
 
 	private static final String CONTRACT = "texts.Desk";
 
@@ -55,14 +55,14 @@ class RemoteMessagesTests {
 			CONTRACT_LIMIT })
 	void bothSidesIdentifyTheLimit(String property) {
 		start(Worker.class, "--" + property + "=1");
-		assertThat(RemoteMessages.limit(rejection())).isEqualTo(property);
+		assertThat(LimitException.find(rejection())).isEqualTo(property);
 		assertThat(recordedLimits()).contains(property);
 	}
 
 	@Test
-	void whenInterceptorRewordsARejectionThenServerStillIdentifiesTheLimit() {
+	void whenInterceptorRewordsARejectionThenBothSidesStillIdentifyTheLimit() {
 		start(RewordingWorker.class, "--" + CONTRACT_LIMIT + "=1");
-		assertThat(rejection()).hasMessage("Busy");
+		assertThat(rejection()).hasMessage("Busy").extracting(LimitException::find).isEqualTo(CONTRACT_LIMIT);
 		assertThat(recordedLimits()).containsOnly(CONTRACT_LIMIT);
 	}
 
