@@ -10,70 +10,57 @@ import org.reactivestreams.Subscription;
 import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Mono;
+import reactor.util.context.Context;
 
+import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.balancer.NodeSelector;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.node.PendingResponse;
 import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.UserCodeErrors;
+import io.rpcnet.internal.client.CallAttempts.State;
 import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.RemoteFailure;
 
 /**
- * Selects the node for one attempt of a call, sends the request, and receives the
- * responses. If the attempt fails or its node is unresponsive, a {@link RetryCoordinator}
- * decides whether another attempt follows.
+ * One attempt of a call: selects the node, sends the request, and reports the responses
+ * to the {@link CallAttempts}, which decide whether they count.
  */
-abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload> {
+final class AttemptSender extends Attempt implements PendingResponse, CoreSubscriber<Payload> {
 
-	final ClientCall call;
+	private final CallAttempts attempts;
 
-	private final Attempt attempt = new Attempt();
+	/** Written under the lock of the attempts. */
+	private volatile State state = State.OPEN;
 
-	AttemptSender(ClientCall call) {
-		this.call = call;
+	/** Set under that lock. Null again when the responses have failed. */
+	private @Nullable Subscription upstream;
+
+	AttemptSender(CallAttempts attempts) {
+		this.attempts = attempts;
 	}
 
-	final Attempt attempt() {
-		return this.attempt;
+	private ClientCall call() {
+		return this.attempts.call();
 	}
 
-	// Only the first attempt can find none, so its lock is enough
-	private synchronized RetryCoordinator retriesOrCreate() {
-		RetryCoordinator coordinator = this.call.retries();
-		if (coordinator == null) {
-			coordinator = new RetryCoordinator(this.call, this);
-			this.call.setRetries(coordinator);
-		}
-		return coordinator;
+	State state() {
+		return this.state;
 	}
 
-	/** Create the sender of another attempt of the same call. */
-	abstract AttemptSender another();
+	void setState(State state) {
+		this.state = state;
+	}
 
-	/** Return whether the call has ended. */
-	abstract boolean isOver();
+	void setUpstream(Subscription upstream) {
+		this.upstream = upstream;
+	}
 
-	/** Stop waiting for the response, without ending the call. */
-	abstract void abandon();
-
-	/** End the call with a failure. */
-	abstract void fail(Throwable failure);
-
-	/**
-	 * Send the first attempt of the call.
-	 * @param now the time in nanoseconds of {@code System.nanoTime()}
-	 */
-	final void begin(long now) {
-		try {
-			send(null, now);
-		}
-		catch (Throwable ex) {
-			UserCodeErrors.unwind(ex, () -> onError(ex));
-		}
+	boolean isSubscribed() {
+		return this.upstream != null && this.state != State.CLOSED;
 	}
 
 	/**
@@ -82,41 +69,48 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	 * @param now the time in nanoseconds of {@code System.nanoTime()}
 	 */
 	void send(@Nullable NodeConnection given, long now) {
-		NodeConnection picked = !AttemptTokens.tryAuthenticate(this.call, this.attempt) ? null
+		NodeConnection picked = (AttemptTokens.prepare(call(), this, null) != null) ? null
 				: (given != null) ? given : pickNode();
-		if (picked != null && AttemptTokens.tryAdapt(this.call, this.attempt, picked)) {
+		if (picked != null && AttemptTokens.prepare(call(), this, picked) == null) {
 			sendTo(picked, now).subscribe(this);
 			return;
 		}
 		Mono<NodeConnection> node = (picked != null) ? Mono.just(picked) : awaitTokenAndNode(given);
-		AttemptTokens.adapt(this.call, this.attempt, node).flatMapMany(this::sendAfterWaiting).subscribe(this);
+		node.flatMap((chosen) -> awaitToken(chosen).thenReturn(chosen))
+			.flatMapMany(this::sendAfterWaiting)
+			.subscribe(this);
 	}
 
 	private @Nullable NodeConnection pickNode() {
-		NodeSelector selector = this.call.clientMethod().selector();
-		RetryCoordinator coordinator = this.call.retries();
-		return (coordinator != null)
-				? selector.pick(this.call.tags(), coordinator.rejecting(), coordinator.failing(), this.call.affinity())
-				: selector.pick(this.call.tags(), Set.of(), this.call.affinity());
+		ClientCall call = call();
+		NodeSelector selector = call.clientMethod().selector();
+		RetryHistory history = this.attempts.history();
+		return (history != null) ? selector.pick(call.tags(), history.rejecting(), history.failing(), call.affinity())
+				: selector.pick(call.tags(), Set.of(), call.affinity());
 	}
 
 	// The token provider of a closed application has been destroyed
 	private Mono<NodeConnection> awaitTokenAndNode(@Nullable NodeConnection given) {
-		return this.call.clientMethod()
+		return call().clientMethod()
 			.selector()
 			.workers()
-			.unlessClosed(() -> AttemptTokens.authenticate(this.call, this.attempt,
-					() -> (given != null) ? Mono.just(given) : awaitNode()));
+			.unlessClosed(
+					() -> awaitToken(null).then((given != null) ? Mono.just(given) : Mono.defer(this::awaitNode)));
+	}
+
+	private Mono<Void> awaitToken(@Nullable NodeConnection node) {
+		Mono<?> step = AttemptTokens.prepare(call(), this, node);
+		return (step != null) ? step.single().flatMap((done) -> awaitToken(node)) : Mono.empty();
 	}
 
 	private Mono<NodeConnection> awaitNode() {
-		RetryCoordinator coordinator = this.call.retries();
-		Set<String> rejecting = (coordinator != null) ? coordinator.rejecting() : Set.of();
-		NodeSelector selector = this.call.clientMethod().selector();
-		Mono<NodeConnection> any = selector.pickOrWait(this.call.tags(), rejecting, this.call.affinity());
-		String caller = this.call.callingWorker();
+		RetryHistory history = this.attempts.history();
+		Set<String> rejecting = (history != null) ? history.rejecting() : Set.of();
+		NodeSelector selector = call().clientMethod().selector();
+		Mono<NodeConnection> any = selector.pickOrWait(call().tags(), rejecting, call().affinity());
+		String caller = call().callingWorker();
 		return (caller != null && !rejecting.contains(caller))
-				? any.or(selector.workers().awaitCaller(caller, this.call.tags(), rejecting)) : any;
+				? any.or(selector.workers().awaitCaller(caller, call().tags(), rejecting)) : any;
 	}
 
 	private CorePublisher<Payload> sendAfterWaiting(NodeConnection connection) {
@@ -126,34 +120,35 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	private CorePublisher<Payload> sendTo(NodeConnection connection, long now) {
-		this.call.recordAttempt(this.attempt, connection, now);
+		choose(connection, now);
+		call().recordAttempt(connection);
 		// Encode before begin(), so that an encoding failure does not
 		// count against the node
-		Payload request = this.call.isChannel() ? null : ClientPayloads.request(this.call, this.attempt, now);
+		Payload request = call().isChannel() ? null : ClientPayloads.request(call(), this, now);
 		ClientConnection socket = connection.begin();
 		if (socket != null) {
-			this.attempt.hold(connection);
+			hold(connection);
 		}
-		if (socket == null || !this.call.clientMethod().selector().workers().permits(connection, socket)
-				|| !AttemptTokens.hasTokenFor(this.call, this.attempt, socket)) {
-			this.attempt.release();
+		if (socket == null || !call().clientMethod().selector().workers().permits(connection, socket)
+				|| !AttemptTokens.hasTokenFor(call(), this, socket)) {
+			release();
 			if (request != null) {
 				request.release();
 			}
-			throw new NotExecutedException("The connection was lost before the call was sent.", this.call.requestId());
+			throw new NotExecutedException("The connection was lost before the call was sent.", call().requestId());
 		}
 		// Check after hold(): if the call ends concurrently, at least one of the two
 		// threads releases the connection
-		if (isOver()) {
-			this.attempt.release();
+		if (this.state == State.CLOSED) {
+			release();
 		}
 		startAttemptTimeout();
 		return (request != null) ? exchange(connection, socket, request)
-				: socket.requestChannel(ChannelRequest.payloads(this.call, this.attempt));
+				: socket.requestChannel(ChannelRequest.payloads(call(), this));
 	}
 
 	private CorePublisher<Payload> exchange(NodeConnection connection, ClientConnection socket, Payload request) {
-		return switch (this.call.clientMethod().contractMethod().interaction()) {
+		return switch (call().clientMethod().contractMethod().interaction()) {
 			case REQUEST_RESPONSE -> socket.requestResponse(request);
 			case FIRE_AND_FORGET -> sendOneWay(connection, socket, request).then(Mono.empty());
 			default -> socket.requestStream(request);
@@ -168,81 +163,123 @@ abstract class AttemptSender implements PendingResponse, CoreSubscriber<Payload>
 	}
 
 	private void startAttemptTimeout() {
-		Duration timeout = this.call.retryPolicy().attemptTimeout();
-		if (timeout != null && RetryClassifier.allowsDuplicates(this.call)) {
-			this.attempt
-				.limitWith(RpcScheduler.TIMERS.get().schedule(this::expire, timeout.toNanos(), TimeUnit.NANOSECONDS));
+		Duration timeout = call().retryPolicy().attemptTimeout();
+		if (timeout != null && call().allowsDuplicates()) {
+			limitWith(RpcScheduler.TIMERS.get().schedule(this::expire, timeout.toNanos(), TimeUnit.NANOSECONDS));
 		}
 	}
 
 	private void expire() {
 		if (isWaiting()) {
-			retriesOrCreate().expire(this);
+			this.attempts.expire(this);
 		}
 	}
 
 	/** Start to watch whether the node becomes unresponsive. */
-	final void watch() {
-		this.attempt.await(this);
+	void watch() {
+		await(this);
 	}
 
 	@Override
 	public boolean isWaiting() {
-		return this.attempt.held() != null;
+		return this.state == State.OPEN && held() != null;
 	}
 
 	@Override
-	public final void nodeIsUnresponsive() {
-		if (isWaiting() && RetryClassifier.allowsDuplicates(this.call) && !this.call.isSettled()) {
-			retriesOrCreate().sendToAnotherNode(this);
+	public void nodeIsUnresponsive() {
+		if (isWaiting() && call().allowsDuplicates() && !call().isSettled()) {
+			this.attempts.sendBeside(this);
 		}
 	}
 
 	/** Request items. RSocket writes the request here, which may throw. */
-	final void request(Subscription responses, long n) {
+	void request(long n) {
+		Subscription responses = this.upstream;
 		try {
-			responses.request(n);
+			if (responses != null) {
+				responses.request(n);
+			}
 		}
 		catch (Throwable ex) {
-			UserCodeErrors.cancel(responses, this.call);
+			UserCodeErrors.cancel(responses, call());
 			UserCodeErrors.unwind(ex, () -> onError(ex));
 		}
 	}
 
-	/** Record that this attempt has received the response. Call before the call ends. */
-	final void responded() {
-		this.attempt.release();
-		RetryCoordinator coordinator = this.call.retries();
-		if (coordinator != null) {
-			coordinator.respondedBy(this);
+	/** Stop waiting for the responses of this closed attempt. */
+	void abandon() {
+		release();
+		UserCodeErrors.cancel(this.upstream, call());
+	}
+
+	/** Abandon this attempt, because another one takes its place. */
+	void giveUp() {
+		abandon();
+		responded(call().clientMethod().latency(), RpcStatus.CANCELLED, System.nanoTime());
+	}
+
+	/** Charge the node with a failure after which the call is retried. */
+	void retried(RetryReason reason, RpcStatus status) {
+		if (reason == RetryReason.UNEXECUTED) {
+			responded(call().clientMethod().latency(), status, System.nanoTime());
+		}
+		else {
+			ended(call().clientMethod().latency(), status, System.nanoTime());
 		}
 	}
 
-	/** Retry the call if the failure of this attempt allows it, or else end the call. */
-	final void retryOrFail(Throwable thrown) {
-		this.attempt.release();
-		RemoteFailure failure = RemoteFailure.of(thrown);
-		NodeConnection called = this.attempt.chosen();
-		if (isOver() || called == null || !RetryClassifier.lacksMethod(this.call, failure)) {
-			retryOrFail(failure);
+	@Override
+	public Context currentContext() {
+		return this.attempts.actual().currentContext();
+	}
+
+	@Override
+	public void onSubscribe(Subscription responses) {
+		this.attempts.subscribed(this, responses);
+	}
+
+	@Override
+	public void onNext(Payload response) {
+		if (commit()) {
+			this.attempts.actual().onNext(response);
+		}
+		else {
+			response.release();
+		}
+	}
+
+	@Override
+	public void onComplete() {
+		release();
+		if (commit()) {
+			this.attempts.actual().onComplete();
+		}
+	}
+
+	private boolean commit() {
+		return this.state == State.COMMITTED || this.attempts.commit(this, State.COMMITTED);
+	}
+
+	@Override
+	public void onError(Throwable thrown) {
+		this.upstream = null;
+		release();
+		if (this.state == State.COMMITTED) {
+			this.attempts.actual().onError(thrown);
 			return;
 		}
-		this.call.clientMethod()
-			.selector()
-			.methodMissing(called)
-			.subscribe(null, (ex) -> fail(thrown), () -> retryOrFail(failure));
-	}
-
-	private void retryOrFail(RemoteFailure failure) {
-		if (isOver() || !tryRetry(failure)) {
-			fail(failure.cause());
+		RemoteFailure failure = RemoteFailure.of(thrown);
+		NodeConnection called = chosen();
+		if (this.state == State.OPEN && called != null && failure.hasStatus(RpcStatus.UNIMPLEMENTED)
+				&& call().mayMove(failure)) {
+			call().clientMethod()
+				.selector()
+				.methodMissing(called)
+				.subscribe(null, (ex) -> this.attempts.fail(this, thrown), () -> this.attempts.failed(this, failure));
 		}
-	}
-
-	private boolean tryRetry(RemoteFailure failure) {
-		RetryReason reason = RetryClassifier.classify(this.call, failure,
-				() -> retriesOrCreate().canGoElsewhere(this.attempt, failure));
-		return (reason != null || this.call.retries() != null) && retriesOrCreate().recover(this, reason, failure);
+		else {
+			this.attempts.failed(this, failure);
+		}
 	}
 
 }

@@ -39,11 +39,12 @@ import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.RemoteFailure;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
  * One outgoing call: its arguments, context and deadline. {@link ClientCallMono} or
- * {@link ClientCallFlux} runs the call, and an {@link AttemptSender} sends each attempt.
+ * {@link ClientCallFlux} runs the call, and {@link CallAttempts} sends it.
  */
 public final class ClientCall extends MonitoredClientCall implements RpcClientInterceptor.Call {
 
@@ -306,6 +307,18 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	/** Return whether the call is for one node only, and so must not be retried. */
 	boolean isBroadcast() {
 		return !clientMethod().selector().hasChoice();
+	}
+
+	/** Return whether the call may be retried although a node may be executing it. */
+	boolean allowsDuplicates() {
+		return retryPolicy().allowsRetries() && !isBroadcast();
+	}
+
+	/**
+	 * Return whether a node has rejected the call, and any other could still execute it.
+	 */
+	boolean mayMove(RemoteFailure failure) {
+		return failure.isRejected() && !isBroadcast() && !isSettled();
 	}
 
 	/**

@@ -2,14 +2,12 @@ package io.rpcnet.internal.client;
 
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
-import org.reactivestreams.Subscription;
 import reactor.core.Exceptions;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallMono;
-import io.rpcnet.internal.call.UserCodeErrors;
 
 /**
  * The result of a call that has at most one: the first response to any of its attempts.
@@ -17,7 +15,7 @@ import io.rpcnet.internal.call.UserCodeErrors;
  */
 public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> {
 
-	private final AttemptSender first;
+	private final CallAttempts attempts;
 
 	private final @Nullable WaitingCaller waiting;
 
@@ -32,7 +30,7 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 	ClientCallMono(ClientCall call, @Nullable WaitingCaller waiting) {
 		super(call);
 		this.waiting = waiting;
-		this.first = new SingleSender();
+		this.attempts = new CallAttempts(call, this, Long.MAX_VALUE);
 	}
 
 	@Override
@@ -43,12 +41,12 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 	@Override
 	protected void begin(long now) {
 		this.call.begin(currentContext(), now);
-		this.first.begin(now);
+		this.attempts.begin(now);
 	}
 
 	@Override
 	protected void onLongRunning() {
-		this.first.watch();
+		this.attempts.last().watch();
 	}
 
 	@Override
@@ -116,84 +114,12 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 
 	@Override
 	protected void ended(boolean responded) {
-		RetryCoordinator retries = this.call.retries();
-		if (retries != null) {
-			retries.close();
+		if (responded) {
+			this.attempts.last().release();
 		}
-		else if (!responded) {
-			this.first.abandon();
+		else {
+			this.attempts.cancel();
 		}
-	}
-
-	/** Sends one attempt, whose response is the result unless another one was faster. */
-	private final class SingleSender extends AttemptSender {
-
-		private volatile boolean abandoned;
-
-		private volatile @Nullable Subscription upstream;
-
-		private SingleSender() {
-			super(ClientCallMono.this.call);
-		}
-
-		@Override
-		AttemptSender another() {
-			return new SingleSender();
-		}
-
-		@Override
-		boolean isOver() {
-			return ClientCallMono.this.isOver();
-		}
-
-		@Override
-		void abandon() {
-			this.abandoned = true;
-			attempt().release();
-			UserCodeErrors.cancel(this.upstream, this.call);
-		}
-
-		@Override
-		void fail(Throwable failure) {
-			attempt().release();
-			ClientCallMono.this.onError(failure);
-		}
-
-		@Override
-		public Context currentContext() {
-			return ClientCallMono.this.currentContext();
-		}
-
-		@Override
-		public void onSubscribe(Subscription subscription) {
-			this.upstream = subscription;
-			// abandon() writes and reads in the opposite order, so at
-			// least one thread cancels
-			if (this.abandoned || isOver()) {
-				UserCodeErrors.cancel(subscription, this.call);
-			}
-			else {
-				request(subscription, Long.MAX_VALUE);
-			}
-		}
-
-		@Override
-		public void onNext(Payload response) {
-			responded();
-			ClientCallMono.this.onNext(response);
-		}
-
-		@Override
-		public void onError(Throwable failure) {
-			retryOrFail(failure);
-		}
-
-		@Override
-		public void onComplete() {
-			responded();
-			ClientCallMono.this.onComplete();
-		}
-
 	}
 
 }

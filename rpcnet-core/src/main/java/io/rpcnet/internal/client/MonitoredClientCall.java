@@ -55,11 +55,8 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	/** The node that the call was last sent to. */
 	private volatile @Nullable Node node;
 
-	/** The attempt that was sent last. Written before the node. */
-	private @Nullable Attempt sent;
-
-	/** Null unless the call may have several attempts, which is rare. */
-	private volatile @Nullable RetryCoordinator retries;
+	/** Null unless this call, and not a copy of it, is sent. */
+	private @Nullable CallAttempts attempts;
 
 	/** Tells the handler that makes this call that it has ended. */
 	private @Nullable Runnable endWait;
@@ -143,13 +140,8 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 		}
 	}
 
-	/**
-	 * Record the node that an attempt is sent to.
-	 * @param now the time in nanoseconds of {@code System.nanoTime()}
-	 */
-	final void recordAttempt(Attempt attempt, NodeConnection connection, long now) {
-		attempt.choose(connection, now);
-		this.sent = attempt;
+	/** Record the node that an attempt is sent to. */
+	final void recordAttempt(NodeConnection connection) {
 		recordNode(connection.node());
 		String region = connection.region();
 		if (region != null) {
@@ -168,17 +160,8 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 		}
 	}
 
-	/** Return the coordinator of the call's attempts, or null if it needs none so far. */
-	final @Nullable RetryCoordinator retries() {
-		return this.retries;
-	}
-
-	/**
-	 * Record that the call may have several attempts from now on.
-	 * @param retries also supplies the attempt whose node is charged with the outcome
-	 */
-	final void setRetries(RetryCoordinator retries) {
-		this.retries = retries;
+	final void setAttempts(CallAttempts attempts) {
+		this.attempts = attempts;
 	}
 
 	final void recordRetry(RetryReason reason) {
@@ -251,8 +234,7 @@ public abstract class MonitoredClientCall extends AbstractMonitoredCall {
 	}
 
 	private @Nullable Attempt lastAttempt() {
-		RetryCoordinator coordinator = this.retries;
-		return (coordinator != null) ? coordinator.last() : (this.node != null) ? this.sent : null;
+		return (this.attempts != null) ? this.attempts.last() : null;
 	}
 
 }

@@ -10,9 +10,9 @@ import io.rpcnet.internal.wire.BearerToken;
 
 /**
  * One attempt to send a call: its token, the chosen node, and the connection that counts
- * it as in flight.
+ * it as in flight. The client's sender extends it, so that an attempt is one allocation.
  */
-public final class Attempt {
+public class Attempt {
 
 	private static final AtomicReferenceFieldUpdater<Attempt, @Nullable NodeConnection> HELD = AtomicReferenceFieldUpdater
 		.newUpdater(Attempt.class, NodeConnection.class, "held");

@@ -64,7 +64,7 @@ import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@code RetryCoordinator}: calls that are sent again, to three workers whose
+ * Tests for {@code CallAttempts}: calls that are sent again, to three workers whose
  * connections can be cut and frozen.
  */
 @ExtendWith(OutputCaptureExtension.class)

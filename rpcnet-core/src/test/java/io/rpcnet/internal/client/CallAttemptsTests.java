@@ -46,10 +46,10 @@ import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link StreamResponses} and {@link SentStream}: a channel that is sent to one
+ * Tests for {@link CallAttempts} and {@link SentStream}: a channel that is sent to one
  * node after another. The caller and each node have a thread of their own.
  */
-class StreamResponsesTests {
+class CallAttemptsTests {
 
 	private static final int CALLS = 1000;
 
@@ -134,7 +134,7 @@ class StreamResponsesTests {
 
 			@Override
 			public Flux<Payload> requestChannel(Publisher<Payload> request) {
-				return StreamResponsesTests.this.nodes.apply(request);
+				return CallAttemptsTests.this.nodes.apply(request);
 			}
 
 			@Override

@@ -12,9 +12,9 @@ import static org.mockito.BDDMockito.given;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link RetryCoordinator}.
+ * Tests for {@link RetryHistory}.
  */
-class RetryCoordinatorTests {
+class RetryHistoryTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 500", "1, 1000", "2, 2000", "3, 4000", "4, 4000" })
@@ -27,7 +27,7 @@ class RetryCoordinatorTests {
 	}
 
 	private static long delayAfter(int earlierWaits, ClientCall call) {
-		RetryCoordinator retries = new RetryCoordinator(call, mock(AttemptSender.class));
+		RetryHistory retries = new RetryHistory(call);
 		for (int i = 0; i < earlierWaits; i++) {
 			retries.memoryDelay();
 		}
