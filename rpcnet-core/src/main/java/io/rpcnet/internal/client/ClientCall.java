@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -21,12 +22,19 @@ import io.rpcnet.CallerSnapshot;
 import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.RpcClientInterceptor;
+import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.balancer.node.Attempt;
+import io.rpcnet.internal.balancer.node.NodeConnection;
+import io.rpcnet.internal.call.AbstractMonitoredCall;
 import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.ForwardedRequest;
+import io.rpcnet.internal.call.MethodMonitor;
 import io.rpcnet.internal.call.Publishers;
+import io.rpcnet.internal.call.RetryReason;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.client.settings.RetryPolicy;
 import io.rpcnet.internal.cluster.AttachedMembers;
@@ -37,16 +45,49 @@ import io.rpcnet.internal.contract.ContractMethod;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
+import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.CertificateNames;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RemoteFailure;
 import io.rpcnet.internal.wire.TraceParent;
 
 /**
- * One outgoing call: its arguments, context and deadline. {@link ClientCallMono} or
+ * One outgoing call: its arguments, context and deadline. It reports its progress to
+ * metrics, the access log, its span and the load balancer. {@link ClientCallMono} or
  * {@link ClientCallFlux} runs the call, and {@link CallAttempts} sends it.
  */
-public final class ClientCall extends MonitoredClientCall implements RpcClientInterceptor.Call {
+public final class ClientCall extends AbstractMonitoredCall implements RpcClientInterceptor.Call {
+
+	private static final AtomicIntegerFieldUpdater<ClientCall> PROGRESS = AtomicIntegerFieldUpdater
+		.newUpdater(ClientCall.class, "progress");
+
+	private static final int NEW = 0;
+
+	private static final int BEGUN = 1;
+
+	private static final int ENDED = 2;
+
+	/** The caller on whose behalf this call is made. */
+	final CallerSnapshot caller;
+
+	private final ClientMethod method;
+
+	private final String requestId;
+
+	/** The call whose context an interceptor replaced to create this call. */
+	private final @Nullable ClientCall original;
+
+	/** Also changed by cancellation, which may happen on any thread. */
+	private volatile int progress;
+
+	/** The node that the call was last sent to. */
+	private volatile @Nullable Node node;
+
+	/** Null unless this call, and not a copy of it, is sent. */
+	private @Nullable CallAttempts attempts;
+
+	/** Tells the handler that makes this call that it has ended. */
+	private @Nullable Runnable endWait;
 
 	private final @Nullable Object[] arguments;
 
@@ -73,7 +114,10 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	private ClientCall(ClientMethod method, ClientMethod.Policy policy, @Nullable Object[] arguments, String requestId,
 			Map<String, String> tags, Map<String, String> metadata, @Nullable String affinity, CallDeadline deadline,
 			@Nullable ClientCall original, CallerSnapshot caller, @Nullable CallToken tokens) {
-		super(method, requestId, original, caller);
+		this.method = method;
+		this.requestId = requestId;
+		this.original = original;
+		this.caller = caller;
 		this.arguments = arguments;
 		this.tags = tags;
 		this.metadata = metadata;
@@ -197,9 +241,11 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 		return ClientFailures.classify(this, status, cause);
 	}
 
-	// The trace and its baggage follow the caller, as its token does
-	@Override
-	ContextView traced(CallTracer tracer, ContextView reactor) {
+	/**
+	 * Return the Reactor context with the parent span, which follows the caller as its
+	 * token does.
+	 */
+	private ContextView traced(CallTracer tracer, ContextView reactor) {
 		RpcContext handled = this.caller.call();
 		if ((handled != null) ? InternalRpcContext.isEntered(handled) : this.caller.entries().isEmpty()) {
 			return reactor;
@@ -377,6 +423,171 @@ public final class ClientCall extends MonitoredClientCall implements RpcClientIn
 	@Nullable Throwable takeStreamFailure() {
 		SentStream sent = this.stream;
 		return (sent != null) ? sent.takeFailure() : null;
+	}
+
+	/** Return the incoming call whose handler makes this call, unless it has ended. */
+	@Nullable IncomingCall incoming() {
+		RpcContext handled = this.caller.call();
+		return (handled != null) ? InternalRpcContext.call(handled) : null;
+	}
+
+	ClientMethod clientMethod() {
+		return this.method;
+	}
+
+	@Override
+	public MethodMonitor monitor() {
+		return this.method.monitor();
+	}
+
+	@Override
+	public String route() {
+		return this.method.contractMethod().route();
+	}
+
+	@Override
+	public @Nullable Node node() {
+		return this.node;
+	}
+
+	@Override
+	public String requestId() {
+		return this.requestId;
+	}
+
+	@Override
+	public CallLabels labels() {
+		ContractMethod called = this.method.contractMethod();
+		Node target = this.node;
+		return new CallLabels(called.service(), called.name(),
+				(target != null) ? Printable.text(target.rpcAddress()) : null,
+				(target != null) ? Printable.text(target.label()) : null);
+	}
+
+	/** Return the baggage entry of requests, or null if there is none. */
+	@Nullable String baggage() {
+		CallSpan current = this.span;
+		return (current != null) ? current.baggage() : null;
+	}
+
+	/**
+	 * Record the start of the call.
+	 * @param reactor the context of the subscriber
+	 * @param now the time in nanoseconds of {@code System.nanoTime()}
+	 */
+	void begin(ContextView reactor, long now) {
+		this.started = now;
+		CallTracer tracer = this.method.tracer();
+		this.span = (tracer != null)
+				? tracer.client(this.method.contractMethod(), this.requestId, traced(tracer, reactor)) : null;
+		IncomingCall incoming = incoming();
+		this.endWait = (incoming != null) ? incoming.beginWait() : null;
+		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
+			monitor().begun();
+			this.method.budget().count(now);
+		}
+		else {
+			// Another thread cancelled the call before it could see the span
+			recordOutcome(RpcStatus.CANCELLED, null);
+			endWait();
+		}
+	}
+
+	/** Record the node that an attempt is sent to. */
+	void recordAttempt(NodeConnection connection) {
+		recordNode(connection.node());
+		String region = connection.region();
+		if (region != null) {
+			monitor().overflowed(region);
+		}
+	}
+
+	private void recordNode(Node target) {
+		this.node = target;
+		CallSpan current = this.span;
+		if (current != null) {
+			current.sentTo(target.label());
+		}
+		if (this.original != null) {
+			this.original.recordNode(target);
+		}
+	}
+
+	void setAttempts(CallAttempts attempts) {
+		this.attempts = attempts;
+	}
+
+	void recordRetry(RetryReason reason) {
+		this.requestBytes = 0;
+		monitor().repeated(reason);
+		CallSpan current = this.span;
+		if (current != null) {
+			current.repeated(reason.toString());
+		}
+	}
+
+	@Override
+	protected void recordFirstItem(long now) {
+		super.recordFirstItem(now);
+		Attempt last = lastAttempt();
+		if (last != null) {
+			last.responded(this.method.latency(), null, now);
+		}
+	}
+
+	/**
+	 * Record the end of the call. Only the first end counts.
+	 * @param failure the status of the failure, or null for success
+	 * @param cause the exception that the caller gets, or null for none
+	 */
+	void end(@Nullable RpcStatus failure, @Nullable Throwable cause) {
+		int before = PROGRESS.getAndSet(this, ENDED);
+		if (before == BEGUN) {
+			recordOutcome(failure, cause);
+			endWait();
+		}
+		try {
+			if (before == BEGUN) {
+				long now = EventLoops.arrival();
+				// An event loop's clock is the time of its last read, and a call that
+				// fails immediately may have begun after that read
+				monitor().ended(this, failure, Math.max(0, now - this.started));
+				endAtNode(failure, cause, now);
+			}
+			else if (before == NEW && failure != null) {
+				monitor().rejected(this, failure);
+			}
+			if (before != ENDED && failure != null) {
+				monitor().failed(this, failure, cause);
+			}
+		}
+		catch (Throwable ex) {
+			logThrown(ex);
+		}
+	}
+
+	private void endWait() {
+		if (this.endWait != null) {
+			this.endWait.run();
+		}
+	}
+
+	private void endAtNode(@Nullable RpcStatus failure, @Nullable Throwable cause, long now) {
+		Attempt last = lastAttempt();
+		NodeConnection called = (last != null) ? last.chosen() : null;
+		if (last != null && called != null) {
+			this.node = called.node();
+			if (cause instanceof RpcException known && known.isQuotaExceeded()) {
+				last.exceededQuota(now);
+			}
+			else {
+				last.ended(this.method.latency(), isCallersFault() ? RpcStatus.INVALID_ARGUMENT : failure, now);
+			}
+		}
+	}
+
+	private @Nullable Attempt lastAttempt() {
+		return (this.attempts != null) ? this.attempts.last() : null;
 	}
 
 }
