@@ -12,6 +12,8 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
+import io.rpcnet.internal.connection.TestConnections;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -23,7 +25,8 @@ class ConnectionCacheTests {
 
 	private final VirtualTimeScheduler time = VirtualTimeScheduler.getOrSet();
 
-	private final ConnectionCache cache = new ConnectionCache((target) -> Mono.fromSupplier(Connection::new));
+	private final ConnectionCache cache = new ConnectionCache(
+			(target) -> Mono.fromSupplier(Connection::new).map(TestConnections::of));
 
 	@AfterEach
 	void resetTime() {
@@ -60,7 +63,7 @@ class ConnectionCacheTests {
 		Iterator<Mono<RSocket>> attempts = List
 			.<Mono<RSocket>>of(Mono.error(new ConnectException()), Mono.just(new Connection()))
 			.iterator();
-		ConnectionCache cache = new ConnectionCache((target) -> attempts.next());
+		ConnectionCache cache = new ConnectionCache((target) -> attempts.next().map(TestConnections::of));
 		StepVerifier.create(cache.to(TARGET)).verifyError(ConnectException.class);
 		assertThat(cache.to(TARGET).block()).isNotNull();
 	}
@@ -68,7 +71,7 @@ class ConnectionCacheTests {
 	@Test
 	void handshakeContinuesAfterItsRequestIsCancelled() {
 		ConnectionCache cache = new ConnectionCache(
-				(target) -> Mono.delay(Duration.ofSeconds(2)).map((tick) -> new Connection()));
+				(target) -> Mono.delay(Duration.ofSeconds(2)).map((tick) -> TestConnections.of(new Connection())));
 		cache.to(TARGET).subscribe().dispose();
 		this.time.advanceTimeBy(Duration.ofSeconds(2));
 		assertThat(cache.isOpen(TARGET)).isTrue();

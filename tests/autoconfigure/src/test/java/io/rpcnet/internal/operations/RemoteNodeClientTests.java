@@ -11,6 +11,7 @@ import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 
 import io.rpcnet.cluster.Node;
+import io.rpcnet.internal.connection.TestConnections;
 import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
@@ -25,8 +26,9 @@ class RemoteNodeClientTests {
 			.iterator();
 		Node node = Node.builder("id", "worker").rpcAddress("127.0.0.1:1").build();
 		StepVerifier
-			.withVirtualTime(() -> new RemoteNodeClient((address) -> connections.next(), (id) -> Mono.never()).ask(node,
-					"a.B.c", new byte[0], null))
+			.withVirtualTime(() -> new RemoteNodeClient((address) -> connections.next().map(TestConnections::of),
+					(id) -> Mono.never())
+				.ask(node, "a.B.c", new byte[0], null))
 			.verifyErrorMessage("Node 'worker' cannot be reached at 127.0.0.1:1: refused");
 	}
 
