@@ -47,7 +47,10 @@ final class HeapSize {
 		for (GrantedAuthority granted : caller.getAuthorities()) {
 			bytes += OTHER + of(granted.getAuthority());
 		}
-		return bytes + of(voucher) + (long) ENTRY * read.permissions().size();
+		for (String permission : read.permissions()) {
+			bytes += ENTRY + of(permission);
+		}
+		return bytes + of(voucher);
 	}
 
 	private static long of(@Nullable Object value) {
