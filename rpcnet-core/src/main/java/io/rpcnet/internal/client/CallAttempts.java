@@ -1,6 +1,7 @@
 package io.rpcnet.internal.client;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -173,8 +174,10 @@ final class CallAttempts implements Subscription {
 		return true;
 	}
 
+	// Unlike List.of(), the empty list of Collections allocates no iterator
 	private List<AttemptSender> others() {
-		return (this.open != null) ? this.open.stream().filter((attempt) -> attempt != this.last).toList() : List.of();
+		return (this.open != null) ? this.open.stream().filter((attempt) -> attempt != this.last).toList()
+				: Collections.emptyList();
 	}
 
 	private List<AttemptSender> closeOthers() {

@@ -188,7 +188,9 @@ public final class RouteMetadata {
 		if (destination != Destination.THIS_REGION) {
 			out.writeBytes(destination.items);
 		}
-		entries.forEach((mimeType, text) -> writeEntry(out, mimeType, text));
+		if (!entries.isEmpty()) {
+			entries.forEach((mimeType, text) -> writeEntry(out, mimeType, text));
+		}
 		if (token != null) {
 			token.writeTo(out);
 		}
