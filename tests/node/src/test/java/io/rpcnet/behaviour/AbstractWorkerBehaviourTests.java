@@ -238,7 +238,8 @@ public abstract class AbstractWorkerBehaviourTests {
 			.hiddenQueue();
 		String id = this.cluster.ledger().newId(Model.REQUEST_RESPONSE);
 		this.cluster.ledger().holdUntil(id, new Bottleneck().pass());
-		Flux<String> outcomes = Bottleneck.overload(Mono.defer(() -> this.cluster.client(Jobs.class).request(id)));
+		Jobs jobs = this.cluster.client(Jobs.class);
+		Flux<String> outcomes = Bottleneck.overload(Mono.defer(() -> jobs.request(id)));
 		assertThat(outcomes.filter((outcome) -> outcome.startsWith("RESOURCE_EXHAUSTED")).blockFirst(SOON))
 			.contains(HiddenQueues.PROPERTY);
 		Awaitility.await().atMost(SOON).until(() -> queue.inFlight() == 0);

@@ -52,6 +52,7 @@ import org.springframework.security.oauth2.core.OAuth2AccessToken;
 import org.springframework.security.oauth2.core.endpoint.OAuth2AccessTokenResponse;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
+import org.springframework.util.StringUtils;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -99,7 +100,8 @@ class ClientTokenTests {
 
 	@BeforeAll
 	void startServer(@TempDir Path directory) {
-		this.server = start(ServerApplication.class, directory, this.issuer.settings());
+		this.server = start(ServerApplication.class, directory,
+				StringUtils.addStringToArray(this.issuer.settings(), "--rpcnet.security.identities[*]=names:read"));
 		this.nodes.join("server", this.server, Map.of(), "token.Names", "token.Others");
 	}
 
