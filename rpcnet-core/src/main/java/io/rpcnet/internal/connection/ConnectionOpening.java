@@ -91,7 +91,8 @@ final class ConnectionOpening extends ChannelInboundHandlerAdapter {
 
 	private void rejected(Throwable failure) {
 		logger.debug("Closing the connection with {}", this.connection.remoteAddress(), UserCodeErrors.logged(failure));
-		if (failure instanceof TimeoutException) {
+		// The timer outlives a connection that was closed for another reason
+		if (failure instanceof TimeoutException && !this.connection.isDisposed()) {
 			warn("no SETUP within 'rpcnet.server.setup-timeout'");
 		}
 		this.connection.dispose();

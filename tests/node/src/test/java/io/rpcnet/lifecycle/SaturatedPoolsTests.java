@@ -16,8 +16,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import reactor.core.publisher.Mono;
 
@@ -39,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests that RpcNet works while the application occupies all shared thread pools.
  */
+@ExtendWith(OutputCaptureExtension.class)
 class SaturatedPoolsTests {
 
 	private static final String ADDRESSES = "--rpcnet.client.contracts.test-names.addresses=";
@@ -118,13 +122,14 @@ class SaturatedPoolsTests {
 
 	@Test
 	@Tag("slow")
-	void connectionWithoutSetupIsClosed() throws IOException {
+	void connectionWithoutSetupIsClosed(CapturedOutput output) throws IOException {
 		ConfigurableApplicationContext server = start(Names.Server.class, "--rpcnet.server.ssl.enabled=false",
 				"--rpcnet.cluster.enabled=false", "--rpcnet.server.setup-timeout=200ms");
 		try (Socket idle = new Socket(InetAddress.getLoopbackAddress(), port(server))) {
 			idle.setSoTimeout((int) SOON.toMillis());
 			assertThat(idle.getInputStream().read()).isEqualTo(-1);
 		}
+		assertThat(output).contains("no SETUP within 'rpcnet.server.setup-timeout'");
 	}
 
 	private static void assertTimesOut(Mono<?> call) {
