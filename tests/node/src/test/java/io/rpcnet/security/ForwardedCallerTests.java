@@ -85,6 +85,7 @@ class ForwardedCallerTests {
 		arguments.addAll(List.of(this.issuer.settings()));
 		arguments.add("--rpcnet.security.identities.[" + DIRECTOR + "]=vault:open");
 		arguments.add("--rpcnet.security.identities.[owner.example.com]=vault:open");
+		arguments.add("--rpcnet.security.identities.[thief.example.com]=vault:inspect");
 		ConfigurableApplicationContext server = start(ServerApplication.class, this.certificates.node("worker"),
 				arguments.toArray(String[]::new));
 		this.nodes.join("worker", server, Map.of(), "forwarded.Vault");
@@ -118,6 +119,8 @@ class ForwardedCallerTests {
 		assertThat(open(director, "owner.example.com")).isEqualTo("owner.example.com");
 		assertRefused(director, "thief.example.com", RpcStatus.PERMISSION_DENIED,
 				"'vault:open', which 'thief.example.com' does not have");
+		assertRefused(director, "stranger.example.com", RpcStatus.UNAUTHENTICATED,
+				"the certificate 'stranger.example.com' is not a user");
 	}
 
 	@Test

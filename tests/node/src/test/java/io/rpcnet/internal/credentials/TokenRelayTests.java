@@ -98,13 +98,12 @@ class TokenRelayTests {
 	}
 
 	private ConfigurableApplicationContext start(Class<?> application, String... arguments) {
-		return this.nodes.start(application,
-				Stream
-					.of(this.tls, issuer.settings(), arguments,
-							new String[] { "--rpcnet.server.ssl.enabled=true", "--rpcnet.server.ssl.bundle=node",
-									"--rpcnet.client.wait-for-worker=1m" })
-					.flatMap(Stream::of)
-					.toArray(String[]::new));
+		return this.nodes.start(application, Stream
+			.of(this.tls, issuer.settings(), arguments,
+					new String[] { "--rpcnet.server.ssl.enabled=true", "--rpcnet.server.ssl.bundle=node",
+							"--rpcnet.client.wait-for-worker=1m", "--rpcnet.security.identities[*]=names:read" })
+			.flatMap(Stream::of)
+			.toArray(String[]::new));
 	}
 
 	@AfterAll
