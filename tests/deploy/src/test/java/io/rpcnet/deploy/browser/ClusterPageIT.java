@@ -166,7 +166,7 @@ class ClusterPageIT {
 	void textOfOthersStaysText() throws Exception {
 		startWorker(MARKUP, "--spring.application.version=" + MARKUP, "--rpcnet.node.tags.html=<b>tag</b>",
 				"--rpcnet.node.zone=" + MARKUP);
-		awaitText(SOON, MARKUP);
+		awaitText(WORKER_STARTUP, MARKUP);
 		assertThat(browser.run("return document.images.length").asInt()).isZero();
 	}
 
@@ -203,7 +203,7 @@ class ClusterPageIT {
 	private static String managementPort(Path log) {
 		Pattern started = Pattern.compile("Netty started on port (\\d+)");
 		return Awaitility.await()
-			.atMost(SOON)
+			.atMost(WORKER_STARTUP)
 			.until(() -> started.matcher(Files.readString(log)).results().map((found) -> found.group(1)).findFirst(),
 					Optional::isPresent)
 			.orElseThrow();
