@@ -131,8 +131,10 @@ public record ContractMethod(String route, Method javaMethod, Interaction intera
 	 * @param position its position in the signature, from 0
 	 * @param type the type of an item
 	 * @param adapter converts between its type and Reactor's
+	 * @param elements which elements of an item Kotlin allows to be null, or null if any
+	 * may
 	 */
-	public record Stream(int position, Type type, ReactiveAdapter adapter) {
+	public record Stream(int position, Type type, ReactiveAdapter adapter, @Nullable KotlinElements elements) {
 
 	}
 

@@ -26,8 +26,9 @@ public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
 
 	/**
 	 * Describe a parameter, or return null if it has no elements. Needs kotlin-reflect.
+	 * @param published whether to describe the items of a stream instead
 	 */
-	static @Nullable KotlinElements of(Method method, int position) {
+	static @Nullable KotlinElements of(Method method, int position, boolean published) {
 		KFunction<?> function = ReflectJvmMapping.getKotlinFunction(method);
 		if (function == null) {
 			return null;
@@ -36,7 +37,13 @@ public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
 			.stream()
 			.filter((each) -> each.getKind() != KParameter.Kind.INSTANCE)
 			.toList();
-		return of(parameters.get(position).getType());
+		KType type = parameters.get(position).getType();
+		return published ? ofItem(type) : of(type);
+	}
+
+	private static @Nullable KotlinElements ofItem(KType publisher) {
+		KType item = (publisher.getArguments().size() == 1) ? publisher.getArguments().get(0).getType() : null;
+		return (item != null) ? of(item) : null;
 	}
 
 	/**
@@ -49,8 +56,7 @@ public record KotlinElements(boolean nonNull, @Nullable KotlinElements nested) {
 		if (returned == null || !published) {
 			return (returned != null) ? ofElement(returned) : null;
 		}
-		KType item = (returned.getArguments().size() == 1) ? returned.getArguments().get(0).getType() : null;
-		return (item != null) ? new KotlinElements(false, of(item)) : null;
+		return new KotlinElements(false, ofItem(returned));
 	}
 
 	private static KotlinElements ofElement(KType element) {

@@ -137,7 +137,7 @@ final class SignatureReader {
 		else if (adapter != null && adapter.isMultiValue() && !isSubtype(parameter.toClass(), adapter)) {
 			rejectIf(this.stream != null, "it has more than one stream as a parameter", "Merge them into one.");
 			this.stream = new Stream(position, concrete(parameter.getGeneric(0), "the items of parameter " + position),
-					adapter);
+					adapter, hasKotlinTypes() ? KotlinElements.of(this.method, position, true) : null);
 		}
 		else {
 			readValue(position, parameter);
@@ -158,7 +158,7 @@ final class SignatureReader {
 		// present if a parameter of Kotlin is required
 		boolean omissible = this.hasDefaults && (!required || MethodParameter.forParameter(declared).isOptional());
 		this.values.add(new Parameter(position, concrete(parameter, "parameter " + position), name(position), required,
-				omissible, hasKotlinTypes() ? KotlinElements.of(this.method, position) : null));
+				omissible, hasKotlinTypes() ? KotlinElements.of(this.method, position, false) : null));
 	}
 
 	// A module of contracts is often compiled without -parameters,

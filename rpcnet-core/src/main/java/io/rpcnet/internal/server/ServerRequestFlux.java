@@ -12,6 +12,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.CallFlux;
+import io.rpcnet.internal.contract.KotlinElements;
 import io.rpcnet.internal.server.limit.DecodedMemory;
 import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 
@@ -50,6 +51,10 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 					: this.codec.decode(payload.data());
 			if (item == null) {
 				throw new RpcException(RpcStatus.INVALID_ARGUMENT, "An item of a stream cannot be null.");
+			}
+			KotlinElements elements = ServerCall.opened(this.call.serviceMethod().contractMethod().stream()).elements();
+			if (elements != null && !elements.accepts(item)) {
+				throw new RpcException(RpcStatus.INVALID_ARGUMENT, "An item of the stream must not contain null.");
 			}
 			return item;
 		}

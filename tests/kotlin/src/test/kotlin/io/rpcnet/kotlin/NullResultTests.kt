@@ -39,6 +39,14 @@ class NullResultTests {
 	}
 
 	@Test
+	fun nullIsNoElementOfAnItemThatACallerSends() {
+		assertThat(runBlocking { strict.sum(flowOf(listOf(1, 2))) }).isEqualTo(3)
+		assertThatExceptionOfType(RpcException::class.java).isThrownBy { runBlocking { strict.sum(flowOf(listOf(1, null))) } }
+			.withMessageContaining("must not contain null")
+			.returns(RpcStatus.INVALID_ARGUMENT) { it.status() }
+	}
+
+	@Test
 	fun nullableTypesAndEmptyPublishersAcceptNull() {
 		val levels = applications.client(Levels::class.java)
 		assertThat(levels.count()).isNull()
@@ -63,6 +71,8 @@ class NullResultTests {
 
 		fun batches(): Flow<List<String?>>
 
+		suspend fun sum(batches: Flow<List<Int>>): Int
+
 		fun latest(): Mono<String>
 
 	}
@@ -78,6 +88,8 @@ class NullResultTests {
 
 		fun batches(): Flow<List<String>>
 
+		suspend fun sum(batches: Flow<List<Int?>>): Int
+
 		fun latest(): Mono<String>
 
 	}
@@ -92,6 +104,8 @@ class NullResultTests {
 		override fun all() = listOf(1, null)
 
 		override fun batches() = flowOf(listOf<String?>(null))
+
+		override suspend fun sum(batches: Flow<List<Int>>) = batches.toList().flatten().sum()
 
 		override fun latest() = Mono.empty<String>()
 
