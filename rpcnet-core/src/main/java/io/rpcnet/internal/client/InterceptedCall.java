@@ -13,7 +13,6 @@ import io.rpcnet.client.RpcClientInterceptor;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.client.result.ScopedPublishers;
 import io.rpcnet.internal.context.CallerScope;
-import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A call on its way through the interceptors. Its time runs from the beginning, so that a
@@ -91,19 +90,15 @@ final class InterceptedCall {
 	}
 
 	private Flux<Object> limited(Flux<Object> results) {
-		return Deadlines.limit(results, Mono.defer(this::end), this::failure);
+		Duration left = timeLeft();
+		return (left != null) ? Deadlines.limit(results, left, this::timeLeft, this::failure) : results;
 	}
 
-	/** Complete when the time of the call is over, which interceptors may prolong. */
-	private Mono<Long> end() {
+	/** Return the time left, which interceptors may prolong, or null for any time. */
+	private @Nullable Duration timeLeft() {
 		Duration left = this.deadline.left(this.responded);
-		if (left == null) {
-			return Mono.never();
-		}
 		// A call that was sent ends by itself, and its interceptors may have a fallback
-		Duration longest = (this.holder == null) ? left.plus(GRACE) : left;
-		return (longest.isNegative() || longest.isZero()) ? Mono.just(0L)
-				: Mono.delay(longest, RpcScheduler.TIMERS.get()).then(Mono.defer(this::end));
+		return (left != null && this.holder == null) ? left.plus(GRACE) : left;
 	}
 
 	private Throwable failure() {

@@ -1,8 +1,6 @@
 package io.rpcnet.internal.call;
 
-import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -10,7 +8,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 import reactor.test.StepVerifier;
 import reactor.test.scheduler.VirtualTimeScheduler;
 
@@ -55,27 +52,6 @@ class DeadlinesTests {
 		StepVerifier.create(Deadlines.limit(quitting, REMAINING, TimeoutException::new), 0)
 			.then(() -> this.clock.advanceTimeBy(REMAINING))
 			.verifyError(TimeoutException.class);
-	}
-
-	@Test
-	void eachEndOfTheStreamStopsTheTimer() {
-		AtomicInteger stopped = new AtomicInteger();
-		Mono<Object> timer = Mono.never().doOnCancel(stopped::incrementAndGet);
-		StepVerifier.create(Deadlines.limit(Flux.empty(), timer, TimeoutException::new)).verifyComplete();
-		StepVerifier.create(Deadlines.limit(Flux.error(new IOException()), timer, TimeoutException::new))
-			.verifyError(IOException.class);
-		StepVerifier.create(Deadlines.limit(Flux.never(), timer, TimeoutException::new)).thenCancel().verify();
-		assertThat(stopped).hasValue(3);
-	}
-
-	@Test
-	void timerThatCannotBeScheduledFailsTheStream() {
-		AtomicInteger cancelled = new AtomicInteger();
-		StepVerifier
-			.create(Deadlines.limit(Flux.never().doOnCancel(cancelled::incrementAndGet),
-					Mono.error(new RejectedExecutionException()), TimeoutException::new))
-			.verifyError(RejectedExecutionException.class);
-		assertThat(cancelled).hasValue(1);
 	}
 
 	@Test

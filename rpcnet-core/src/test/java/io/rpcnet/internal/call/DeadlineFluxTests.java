@@ -1,33 +1,35 @@
-package io.rpcnet.internal.client;
+package io.rpcnet.internal.call;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.concurrent.TimeoutException;
 
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.Disposable;
 import reactor.core.Disposables;
 import reactor.core.scheduler.Scheduler;
 import reactor.test.publisher.TestPublisher;
 import reactor.test.util.RaceTestUtils;
-import reactor.util.context.Context;
 
-import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.wire.OwnedPayload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link FirstItemFlux}.
+ * Tests for {@link DeadlineFlux}.
  */
-class FirstItemFluxTests {
+class DeadlineFluxTests {
 
 	private static final Duration LIMIT = Duration.ofSeconds(10);
+
+	private Duration extension = Duration.ZERO;
 
 	private final ManualTimer timer = new ManualTimer();
 
@@ -50,7 +52,7 @@ class FirstItemFluxTests {
 		this.timer.task.run();
 		Payload late = item();
 		this.source.next(late).error(new IllegalStateException()).complete();
-		assertThat(this.signals).containsExactly("TimeoutException", "dropped");
+		assertThat(this.signals).containsExactly("TimeoutException");
 		assertThat(late.refCnt()).isZero();
 	}
 
@@ -64,33 +66,58 @@ class FirstItemFluxTests {
 	}
 
 	@Test
-	void completionStopsTheTimer() {
-		subscribe(this.source);
+	void limitOfTheWholeStreamOutlastsItsItemsAndMayBeExtended() {
+		subscribe(this.source, false);
+		this.source.next(item());
+		this.extension = LIMIT.multipliedBy(2);
+		this.timer.task.run();
+		assertThat(this.timer.delay).isEqualTo(this.extension);
+		this.extension = Duration.ZERO;
+		this.timer.task.run();
+		assertThat(this.signals).containsExactly("item", "TimeoutException");
+	}
+
+	@Test
+	void whenLimitIsLiftedThenStreamContinues() {
+		subscribe(this.source, false);
+		this.extension = null;
+		this.timer.task.run();
+		this.source.next(item()).complete();
+		assertThat(this.signals).containsExactly("item", "completed");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void completionStopsTheTimer(boolean untilFirstItem) {
+		subscribe(this.source, untilFirstItem);
 		this.source.complete();
 		assertTimerIsStopped();
 		assertThat(this.signals).containsExactly("completed");
 	}
 
-	@Test
-	void errorStopsTheTimer() {
-		subscribe(this.source);
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void errorStopsTheTimer(boolean untilFirstItem) {
+		subscribe(this.source, untilFirstItem);
 		this.source.error(new IllegalStateException());
 		assertTimerIsStopped();
 		assertThat(this.signals).containsExactly("IllegalStateException");
 	}
 
-	@Test
-	void cancellationStopsTheTimer() {
-		subscribe(this.source).dispose();
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void cancellationStopsTheTimer(boolean untilFirstItem) {
+		subscribe(this.source, untilFirstItem).dispose();
 		assertTimerIsStopped();
 		this.source.assertWasCancelled();
 		assertThat(this.signals).isEmpty();
 	}
 
-	@Test
-	void whenTimerCannotStartThenStreamFails() {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void whenTimerCannotStartThenStreamFails(boolean untilFirstItem) {
 		this.timer.rejecting = true;
-		subscribe(this.source);
+		subscribe(this.source, untilFirstItem);
 		this.source.assertWasCancelled();
 		assertThat(this.signals).containsExactly("RejectedExecutionException");
 	}
@@ -115,12 +142,16 @@ class FirstItemFluxTests {
 	}
 
 	private Disposable subscribe(TestPublisher<Payload> publisher) {
-		Consumer<Throwable> dropped = (failure) -> this.signals.add("dropped");
-		return new FirstItemFlux(publisher.flux(), LIMIT, () -> null, this.timer).subscribe((item) -> {
-			item.release();
-			this.signals.add("item");
-		}, (failure) -> this.signals.add(failure.getClass().getSimpleName()), () -> this.signals.add("completed"),
-				Context.of(DroppedErrors.KEY, dropped));
+		return subscribe(publisher, true);
+	}
+
+	private Disposable subscribe(TestPublisher<Payload> publisher, boolean untilFirstItem) {
+		return new DeadlineFlux<>(publisher.flux(), untilFirstItem, LIMIT, () -> this.extension, TimeoutException::new,
+				this.timer)
+			.subscribe((item) -> {
+				item.release();
+				this.signals.add("item");
+			}, (failure) -> this.signals.add(failure.getClass().getSimpleName()), () -> this.signals.add("completed"));
 	}
 
 	private static TestPublisher<Payload> lateSource() {
