@@ -33,9 +33,9 @@ import java.lang.annotation.Target;
  * explicit name are treated as copies of one contract.
  * <p>
  * A server rejects a call if both sides have different interfaces and neither declares
- * the name, unless the service is a controller. The client then tries another node,
- * except for a one-way call. A server also rejects a call whose parameters have the names
- * of its own in another order, if both sides are compiled with {@code -parameters}.
+ * the name, unless the service is a controller. The client then tries another node. A
+ * server also rejects a call whose parameters have the names of its own in another order,
+ * if both sides are compiled with {@code -parameters}.
  *
  * @since 0.1.0
  */

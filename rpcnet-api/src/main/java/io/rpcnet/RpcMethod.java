@@ -40,37 +40,40 @@ public @interface RpcMethod {
 	boolean idempotent() default false;
 
 	/**
-	 * Return whether the call is sent without waiting for a response (RSocket's
-	 * fire-and-forget). The method must return {@code void}, {@code Mono<Void>} or
-	 * {@code CompletableFuture<Void>}, which completes when the call is handed to the
-	 * connection. The caller is not notified of whether the call arrives or fails.
+	 * Return whether the method returns without waiting for a response (fire-and-forget).
+	 * It must return {@code void}, {@code Mono<Void>} or {@code CompletableFuture<Void>},
+	 * which completes when the call is handed to a connection. A {@code void} method
+	 * blocks until then, so it cannot be called on an event loop.
 	 * <p>
-	 * A {@code void} method blocks until then, so it cannot be called on an event loop.
-	 * The first one-way call on a connection takes a round trip, because the client asks
-	 * the node for its methods. A one-way call is retried only if it was not sent or
-	 * another region rejected it.
+	 * The node answers when the handler starts. Until then, the client keeps the encoded
+	 * arguments, and retries the call whenever a node has no capacity or stops, or none
+	 * is left. The call of a broadcast stays on its node. A method may have 1,000
+	 * unanswered calls, with 16 MB or at most 1/32 of the heap. A further call waits
+	 * within its timeout, and then fails with {@link RpcStatus#UNAVAILABLE} without being
+	 * sent. Cancelling has no effect once a call has been sent.
 	 * <p>
-	 * A call that has reached its node runs to its end, however long it waits for a
-	 * thread, unless a timeout is set for the call or its method. Any other timeout, and
-	 * a deadline that the call inherits, limit only the search for a node. The server
-	 * logs a warning if a timeout or a drain stops the handler. It logs a failure of the
-	 * handler at DEBUG, or at ERROR for an unexpected exception.
+	 * A call that has been sent runs to its end, however long it waits, unless a timeout
+	 * is set for the call or its method. Any other timeout limits only the time until the
+	 * method returns. The server logs a warning if a timeout or a drain stops the
+	 * handler, or if the handler fails.
 	 * <p>
 	 * A node that drops a call logs a warning, at most every ten seconds for each status,
 	 * and counts the call in {@code rpc.oneway.dropped} with one of these {@code side}
 	 * tags:
 	 * <ul>
-	 * <li>{@code client}: the connection closed before the call was written to the
-	 * socket.</li>
-	 * <li>{@code forward}: the director found no worker and no region for the call.</li>
-	 * <li>{@code server}: the call exceeded a limit, was invalid or unauthorized, or was
-	 * still waiting for a thread when its own deadline passed or a drain timed out.</li>
+	 * <li>{@code client}: the call failed after its method had returned. It was
+	 * unauthorized, unreadable, too large or over a quota, no node has the method, or its
+	 * own deadline passed. With the status {@code ABORTED}, the connection was lost, and
+	 * the handler may still run.</li>
+	 * <li>{@code forward}: a director could not pass on a call whose sender waits for no
+	 * answer, such as RSocket's REQUEST_FNF.</li>
+	 * <li>{@code server}: such a call was rejected or cut off by a drain, or Bean
+	 * Validation or method security rejected a call after its answer.</li>
 	 * </ul>
 	 * <p>
 	 * The warnings begin with "Interrupted the handler of a one-way call" and "Dropped a
 	 * one-way call". If some were suppressed, the node logs the total within ten seconds,
-	 * or when it shuts down. No node can report a call that is lost in the network or in
-	 * a crash.
+	 * or when it shuts down.
 	 * @return whether the call is one-way
 	 */
 	boolean oneway() default false;

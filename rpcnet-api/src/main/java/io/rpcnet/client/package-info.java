@@ -86,8 +86,7 @@
  * node, or fail over to another region.
  * <p>
  * If an unexecuted call would fail after all of its retries, it goes on to at most three
- * nodes of the same region that have not been ready yet. A one-way call does not, because
- * its caller receives no rejection.
+ * nodes of the same region that have not been ready yet.
  * <p>
  * The {@code p2c} strategy draws two nodes at random, which keeps callers from all
  * choosing the same node. The probability of a node depends on its weight and its recent
@@ -127,9 +126,7 @@
  * three minutes, and starts again when the directors change.
  * <p>
  * While a restarted director lacks its attached workers, a client retries its calls on
- * another director, after the first director's {@code wait-for-worker}. It sends one-way
- * calls only to the directors with the most attached workers, and a new connection waits
- * up to two seconds for such a director.
+ * another director, after the first director's {@code wait-for-worker}.
  * <h2 id="retries">Retries</h2>
  * <p>
  * All attempts share the deadline of the call. The time to the first item of a stream
@@ -148,9 +145,8 @@
  * counts as executed.</li>
  * <li>Until a node accepts a stream parameter, the client sends only the first item and
  * keeps it for the next attempt, so it subscribes to the caller's stream only once.</li>
- * <li>A node cannot reject a one-way call, so before the first one the client asks the
- * nodes for their methods through {@code rpcnet.Catalog}. Nodes that do not provide this
- * list are still called.</li>
+ * <li>If a one-way method has returned, and its attempts end for lack of capacity or of a
+ * node, they start anew after a delay that doubles from 20 ms to one second.</li>
  * <li>If no node takes the call within {@code wait-for-worker}, the call fails. If a
  * director finds no worker within its own {@code wait-for-worker}, the call fails with
  * UNAVAILABLE, unless the director fails over to another region, or the client is

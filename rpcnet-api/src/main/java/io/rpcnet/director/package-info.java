@@ -18,11 +18,10 @@
  * that its caller has set. Calls over HTTP use the new {@code rpcnet.client.timeout}.
  * <h2>Failover</h2> After joining its cluster, a director waits up to
  * {@code rpcnet.client.wait-for-worker} for local workers before it fails over. A region
- * without a worker rejects a call immediately. A one-way call also goes to the first
- * region that has a worker, which takes one round trip. Connections to other regions stay
- * open, so an unreachable region does not delay local calls. They are closed if calls are
- * in flight and nothing arrives for {@code wait-for-worker}. If no region is left, new
- * calls fail after the same time.
+ * without a worker rejects a call immediately. Connections to other regions stay open, so
+ * an unreachable region does not delay local calls. They are closed if calls are in
+ * flight and nothing arrives for {@code wait-for-worker}. If no region is left, new calls
+ * fail after the same time.
  * <p>
  * If the CLI is connected to a director, it can also call the contracts that fail over to
  * another region.

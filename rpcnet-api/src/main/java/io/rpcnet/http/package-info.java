@@ -25,11 +25,10 @@
  * <h2>Responses and streams</h2>
  * <p>
  * A method that returns {@code void}, null, or an empty {@code Mono} or {@code Optional}
- * responds with 204. A one-way call gets 202 when the handler is about to run, or when a
- * director has sent the call. Later failures, such as of Bean Validation or of a worker
- * that cannot read the arguments, are only logged. A response that is too large for the
- * director gets 500. A contract, version or method that is not offered gets 404. To map
- * the application's exceptions, use an {@code RpcExceptionMapper}, because
+ * responds with 204. A one-way call gets 202 when the handler is about to run. Later
+ * failures, such as of Bean Validation, are only logged. A response that is too large for
+ * the director gets 500. A contract, version or method that is not offered gets 404. To
+ * map the application's exceptions, use an {@code RpcExceptionMapper}, because
  * {@code @ExceptionHandler} methods do not apply.
  * <p>
  * If a handler calls another service and does not catch its failure, three kinds of

@@ -23,8 +23,8 @@ import org.springframework.context.SmartLifecycle;
  * once a second. Other connections are closed at the end of the drain.
  * <p>
  * Waiting for the confirmations lets the last requests of a client on a slow link arrive.
- * This wait counts toward the drain timeouts. A draining node still executes one-way
- * calls, because their callers cannot receive an error.
+ * This wait counts toward the drain timeouts. Until the drain ends, the node still
+ * executes one-way calls, because their methods have already returned.
  * <p>
  * A handler of a cancelled call is awaited for up to
  * {@code spring.lifecycle.timeout-per-shutdown-phase}, also without a shutdown. It is not

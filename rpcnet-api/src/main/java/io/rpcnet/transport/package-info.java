@@ -1,9 +1,9 @@
 /**
  * The RPC listener. Start with {@link io.rpcnet.transport.RpcServer}.
  * <p>
- * The rsocket-java library provides connection setup, keepalive, streams, one-way calls
- * and fragmented requests. RpcNet's own code handles request-response calls whose request
- * fits in one frame.
+ * The rsocket-java library provides connection setup, keepalive, streams, fire-and-forget
+ * requests and fragmented requests. RpcNet's own code handles request-response calls
+ * whose request fits in one frame.
  * <p>
  * If a Kubernetes Service is named {@code rpcnet-server}, Kubernetes sets the
  * {@code RPCNET_SERVER_PORT} variable to a URL. RpcNet ignores such a URL, so it does not
@@ -39,7 +39,7 @@
  * Each connection has these limits:
  * <ul>
  * <li>A peer that ignores the rejection of a payload is disconnected after another 64 MB
- * of it, or the maximum payload size if that is more. For a one-way call, the limit is 2
+ * of it, or the maximum payload size if that is more. For REQUEST_FNF, the limit is 2
  * GB.</li>
  * <li>A frame that is incomplete, too long or of an unknown type closes the connection,
  * as does invalid TLS data. A warning is logged at most every ten seconds. Up to 1,000
@@ -137,11 +137,9 @@
  * <li>7: Empty. Marks a call from a director in another region. If the receiving director
  * has no worker for the call, it rejects the call immediately with the error type {@code
  * rpcnet/no_worker} instead of trying a third region.</li>
- * <li>8: Empty. Marks a one-way call from another region, which is sent as
- * REQUEST_RESPONSE so that it can be rejected. The director forwards it as REQUEST_FNF,
- * and responds immediately with COMPLETE.</li>
- * <li>9: Empty. Marks type 1 as the timeout of a whole client or contract, which does not
- * limit a one-way call on the node that handles it. Directors forward this item.</li>
+ * <li>9: Empty. Marks type 1 as a general timeout, which limits a one-way call only until
+ * its handler starts, and only if its caller waits for that. A director forwards neither
+ * item.</li>
  * </ul>
  * <p>
  * In the JSON data of an error, only when {@code false}:

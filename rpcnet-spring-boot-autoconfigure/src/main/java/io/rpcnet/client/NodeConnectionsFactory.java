@@ -2,7 +2,6 @@ package io.rpcnet.client;
 
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
@@ -14,10 +13,7 @@ import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.strategy.NodeIdentities;
-import io.rpcnet.internal.call.CallMonitor;
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
-import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.settings.ContractSettingsReader;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
@@ -39,11 +35,10 @@ import io.rpcnet.transport.ServerProperties;
  * @param properties the properties under {@code rpcnet.client}
  * @param runtime the parts that all outgoing calls share
  * @param loops the event loops, which only connections need
- * @param monitor returns the monitor that counts dropped one-way calls
  * @param nodeMonitors measures each node, missing without metrics
  */
 record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runtime, ObjectProvider<EventLoops> loops,
-		Supplier<CallMonitor> monitor, ObjectProvider<NodeMonitor.Source> nodeMonitors) {
+		ObjectProvider<NodeMonitor.Source> nodeMonitors) {
 
 	/**
 	 * Create the connections of typed clients.
@@ -116,9 +111,9 @@ record NodeConnectionsFactory(RpcClientProperties properties, ClientRuntime runt
 
 	private NodeConnections create(NodeDirectory nodes, EventLoops shared, RpcConnectionFactory factory,
 			HostNameVerification hosts, @Nullable AttachedWorkers attached, SelectionRules rules) {
-		DroppedOneWayCalls dropped = new DroppedOneWayCalls(Side.CLIENT, this.monitor.get());
+
 		RoutingConnector connector = new RoutingConnector(factory, this.runtime.tokens().get().ofConnections(),
-				hosts.isEnabled(), nodes.directors(), attached, dropped);
+				hosts.isEnabled(), nodes.directors(), attached);
 		return new NodeConnections(nodes, connector, () -> shared, this.runtime::countConnections,
 				this.nodeMonitors.getIfAvailable(() -> (label) -> NodeMonitor.NONE), rules);
 	}

@@ -5,12 +5,10 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
-import org.springframework.core.env.Environment;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
-import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.cluster.Reachability;
 import io.rpcnet.internal.condition.ConditionalOnForwarding;
@@ -18,12 +16,10 @@ import io.rpcnet.internal.condition.OncePer;
 import io.rpcnet.internal.forward.OverflowSettings;
 import io.rpcnet.internal.forward.Regions;
 import io.rpcnet.internal.net.EventLoops;
-import io.rpcnet.internal.observability.CallObservers;
 import io.rpcnet.internal.settings.OwnBeans;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.tls.TlsContexts;
 import io.rpcnet.internal.wiring.ClientRuntime;
-import io.rpcnet.observability.AccessLogProperties;
 import io.rpcnet.transport.RpcServer;
 import io.rpcnet.transport.ServerProperties;
 
@@ -41,11 +37,9 @@ public final class RegionsAutoConfiguration {
 	@Lazy
 	Regions rpcRegions(OverflowSettings overflow, RpcClientProperties properties, ServerProperties server,
 			TlsContexts tlsContexts, NodeConnections connections, ClientRuntime runtime,
-			ObjectProvider<EventLoops> loops, Environment environment, ObjectProvider<AccessLogProperties> accessLog,
-			ObjectProvider<CallMonitor> monitors, ObjectProvider<NodeMonitor.Source> nodeMonitors,
+			ObjectProvider<EventLoops> loops, ObjectProvider<NodeMonitor.Source> nodeMonitors,
 			ListableBeanFactory beans) {
-		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, loops,
-				() -> CallObservers.monitor(accessLog, environment, monitors), nodeMonitors);
+		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, loops, nodeMonitors);
 		Reachability tracker = OwnBeans.provider(Reachability.class, beans).getIfAvailable(Reachability::new);
 		Mono<?> found = connections.directory()
 			.joined()

@@ -129,12 +129,10 @@ public final class RpcClientAutoConfiguration {
 			Environment environment, ObjectProvider<ClusterMembership> membership,
 			ObjectProvider<NodeDiscovery> discovery, ObjectProvider<ImportedContract> imports,
 			ObjectProvider<EventLoops> loops, ObjectProvider<ServerNotices> notices,
-			ObjectProvider<AccessLogProperties> accessLog, ObjectProvider<CallMonitor> monitors,
 			ObjectProvider<NodeMonitor.Source> nodeMonitors, ConfigurableListableBeanFactory beans) {
 		NodeSource source = new NodeSource(properties, new ClientPropertiesReader(properties).directors(node),
 				runtime.settings(), environment, membership, discovery, imports, beans);
-		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, loops,
-				() -> CallObservers.monitor(accessLog, environment, monitors), nodeMonitors);
+		NodeConnectionsFactory factory = new NodeConnectionsFactory(properties, runtime, loops, nodeMonitors);
 		return factory.forClients(source.open(), source.isGossip(), OwnBeans.provider(AttachedWorkers.class, beans),
 				notices, OwnBeans.provider(Reachability.class, beans));
 	}

@@ -6,7 +6,6 @@ import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.NoticeReader;
 import io.rpcnet.internal.wire.ServerIdentity;
@@ -54,10 +53,6 @@ public final class MirrorConnection implements ClientConnection {
 
 	@Override
 	public void watchResponsiveness(ResponsivenessListener listener) {
-	}
-
-	@Override
-	public void reportUnsent(DroppedOneWayCalls dropped) {
 	}
 
 }

@@ -3,11 +3,10 @@ package io.rpcnet.internal.balancer;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.connection.control.Attachment.Confirmation;
@@ -54,7 +53,7 @@ final class DirectorSpreader {
 
 	private synchronized void check() {
 		List<NodeConnection> open = this.connections.stream().filter(NodeConnection::isUsable).toList();
-		List<Confirmation> reached = open.stream().flatMap(DirectorSpreader::announced).toList();
+		List<Confirmation> reached = open.stream().map(NodeConnection::announced).filter(Objects::nonNull).toList();
 		// A connection that is not identified yet causes another check
 		boolean known = !open.isEmpty() && reached.size() == open.size();
 		OptionalInt next = known ? this.search.next(reached) : OptionalInt.empty();
@@ -70,17 +69,9 @@ final class DirectorSpreader {
 	}
 
 	private boolean isUnreached(Confirmation director) {
-		return !hasReached(Set.of(director.director()), this.connections);
-	}
-
-	/** Return whether the connections lead to all of the directors with these ids. */
-	static boolean hasReached(Set<String> directors, Collection<NodeConnection> connections) {
-		Stream<Confirmation> reached = connections.stream().flatMap(DirectorSpreader::announced);
-		return reached.map(Confirmation::director).toList().containsAll(directors);
-	}
-
-	private static Stream<Confirmation> announced(NodeConnection connection) {
-		return Stream.ofNullable(connection.announced());
+		return this.connections.stream()
+			.map(NodeConnection::announced)
+			.noneMatch((reached) -> reached != null && reached.director().equals(director.director()));
 	}
 
 }

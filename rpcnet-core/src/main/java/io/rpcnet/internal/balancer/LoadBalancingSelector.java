@@ -470,6 +470,11 @@ public final class LoadBalancingSelector implements NodeSelector {
 				.notConnected(id));
 	}
 
+	/** Return whether the application is stopped or closed. */
+	public boolean isClosed() {
+		return this.connections.isClosed();
+	}
+
 	/** Begin a wait, or fail if the application is stopped or closed. */
 	public Mono<NodeConnection> unlessClosed(Supplier<Mono<NodeConnection>> wait) {
 		return this.connections.isClosed() ? this.connections.closedCalls().fail(closed()) : wait.get();

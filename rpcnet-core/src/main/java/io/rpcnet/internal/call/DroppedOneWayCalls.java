@@ -26,6 +26,9 @@ import io.rpcnet.internal.thread.RpcScheduler;
  */
 public final class DroppedOneWayCalls {
 
+	/** Why a drain has ended a call before its handler started. */
+	public static final String CUT_OFF = "The call was still waiting when 'rpcnet.lifecycle.drain-timeout' elapsed.";
+
 	private static final Logger logger = LoggerFactory.getLogger(DroppedOneWayCalls.class);
 
 	private final Side side;
@@ -49,8 +52,7 @@ public final class DroppedOneWayCalls {
 	 * @return the reason
 	 */
 	public static RpcException cutOff() {
-		return new RpcException(RpcStatus.CANCELLED,
-				"The call was still waiting when 'rpcnet.lifecycle.drain-timeout' elapsed.");
+		return new RpcException(RpcStatus.CANCELLED, CUT_OFF);
 	}
 
 	/**

@@ -44,7 +44,7 @@ public interface MonitoredCall {
 	}
 
 	/** Return whether this is an incoming call whose caller receives no response. */
-	default boolean isOneWay() {
+	default boolean hidesFailure() {
 		return false;
 	}
 

@@ -42,7 +42,7 @@ public final class UserCodeErrors {
 	 * Signal the end of a call to a subscriber.
 	 * @param failure the error to signal, or null to complete
 	 */
-	static void terminate(CoreSubscriber<?> subscriber, @Nullable Throwable failure, CallOperator<?> call) {
+	public static void terminate(CoreSubscriber<?> subscriber, @Nullable Throwable failure, CallOperator<?> call) {
 		try {
 			if (failure != null) {
 				subscriber.onError(failure);

@@ -143,23 +143,16 @@ final class AttemptSender extends Attempt implements PendingResponse, CoreSubscr
 			release();
 		}
 		startAttemptTimeout();
-		return (request != null) ? exchange(connection, socket, request)
+		return (request != null) ? exchange(socket, request)
 				: socket.requestChannel(ChannelRequest.payloads(call(), this));
 	}
 
-	private CorePublisher<Payload> exchange(NodeConnection connection, ClientConnection socket, Payload request) {
+	private CorePublisher<Payload> exchange(ClientConnection socket, Payload request) {
 		return switch (call().clientMethod().contractMethod().interaction()) {
 			case REQUEST_RESPONSE -> socket.requestResponse(request);
-			case FIRE_AND_FORGET -> sendOneWay(connection, socket, request).then(Mono.empty());
+			case FIRE_AND_FORGET -> ((OneWayCall) this.attempts.actual()).request(socket, request);
 			default -> socket.requestStream(request);
 		};
-	}
-
-	// Another region may have no worker. It can reject only a request with a response,
-	// and the call then goes to the next region
-	private static Mono<?> sendOneWay(NodeConnection connection, ClientConnection socket, Payload request) {
-		return (connection.region() != null) ? socket.requestResponse(request).doOnNext(Payload::release)
-				: socket.fireAndForget(request);
 	}
 
 	private void startAttemptTimeout() {

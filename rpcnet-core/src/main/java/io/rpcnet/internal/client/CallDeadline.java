@@ -25,8 +25,8 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param configured whether the settings limit the call, and not the caller
  * @param begun when the call was made, in nanoseconds of {@code System.nanoTime()}
  * @param firstItem the time limit for the first item of a stream, or null for none
- * @param onlyToStart whether it limits only the wait of a one-way call for a node,
- * because no timeout was set for the call or its method
+ * @param onlyToStart whether it limits a one-way call only until it is sent, because no
+ * timeout was set for the call or its method
  * @param progress when the caller last sent an item, if that restarts the time for the
  * first item
  * @param inherited the time that was left for the call being handled, or null if this
@@ -150,7 +150,8 @@ record CallDeadline(boolean limited, long nanos, @Nullable Duration limit, boole
 	 * @return the time in milliseconds, never negative, or {@link RouteMetadata#ANY_TIME}
 	 */
 	long remainingMillis(long now) {
-		return this.limited ? TimeUnit.NANOSECONDS.toMillis(Math.max(0, this.nanos - now)) : RouteMetadata.ANY_TIME;
+		return (this.limited && !this.onlyToStart) ? TimeUnit.NANOSECONDS.toMillis(Math.max(0, this.nanos - now))
+				: RouteMetadata.ANY_TIME;
 	}
 
 	/**

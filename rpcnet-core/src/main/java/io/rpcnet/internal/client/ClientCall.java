@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,7 @@ import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.ContractMethod;
+import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.credentials.CallToken;
 import io.rpcnet.internal.credentials.TokenSource;
 import io.rpcnet.internal.log.Printable;
@@ -60,6 +62,9 @@ public final class ClientCall extends AbstractMonitoredCall implements RpcClient
 
 	private static final AtomicIntegerFieldUpdater<ClientCall> PROGRESS = AtomicIntegerFieldUpdater
 		.newUpdater(ClientCall.class, "progress");
+
+	private static final AtomicReferenceFieldUpdater<ClientCall, @Nullable Runnable> END_WAIT = AtomicReferenceFieldUpdater
+		.newUpdater(ClientCall.class, Runnable.class, "endWait");
 
 	private static final int NEW = 0;
 
@@ -87,7 +92,7 @@ public final class ClientCall extends AbstractMonitoredCall implements RpcClient
 	private @Nullable CallAttempts attempts;
 
 	/** Tells the handler that makes this call that it has ended. */
-	private @Nullable Runnable endWait;
+	private volatile @Nullable Runnable endWait;
 
 	private final @Nullable Object[] arguments;
 
@@ -375,6 +380,16 @@ public final class ClientCall extends AbstractMonitoredCall implements RpcClient
 				&& !this.deadline.limited() && !hasItems();
 	}
 
+	boolean isOneWay() {
+		return clientMethod().contractMethod().interaction() == Interaction.FIRE_AND_FORGET;
+	}
+
+	/** Return this call if it is one-way and its method has returned, or else null. */
+	@Nullable OneWayCall returned() {
+		return (this.attempts != null && this.attempts.actual() instanceof OneWayCall oneWay && oneWay.hasReturned())
+				? oneWay : null;
+	}
+
 	/** Return whether the caller sends a stream. */
 	boolean isChannel() {
 		return clientMethod().contractMethod().stream() != null;
@@ -481,7 +496,7 @@ public final class ClientCall extends AbstractMonitoredCall implements RpcClient
 		this.span = (tracer != null)
 				? tracer.client(this.method.contractMethod(), this.requestId, traced(tracer, reactor)) : null;
 		IncomingCall incoming = incoming();
-		this.endWait = (incoming != null) ? incoming.beginWait() : null;
+		END_WAIT.lazySet(this, (incoming != null) ? incoming.beginWait() : null);
 		if (PROGRESS.compareAndSet(this, NEW, BEGUN)) {
 			monitor().begun();
 			this.method.budget().count(now);
@@ -566,9 +581,11 @@ public final class ClientCall extends AbstractMonitoredCall implements RpcClient
 		}
 	}
 
-	private void endWait() {
-		if (this.endWait != null) {
-			this.endWait.run();
+	/** Tell the handler that makes this call that it no longer waits for it. */
+	void endWait() {
+		Runnable ending = (this.endWait != null) ? END_WAIT.getAndSet(this, null) : null;
+		if (ending != null) {
+			ending.run();
 		}
 	}
 

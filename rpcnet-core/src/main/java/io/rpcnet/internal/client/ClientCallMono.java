@@ -3,6 +3,7 @@ package io.rpcnet.internal.client;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Exceptions;
+import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
@@ -13,24 +14,29 @@ import io.rpcnet.internal.call.CallMono;
  * The result of a call that has at most one: the first response to any of its attempts.
  * The call is sent when the result is requested.
  */
-public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> {
+public sealed class ClientCallMono extends CallMono<ClientCall, Payload, Object> permits OneWayCall {
 
 	private final CallAttempts attempts;
 
 	private final @Nullable WaitingCaller waiting;
 
-	public ClientCallMono(ClientCall call) {
-		this(call, null);
-	}
-
-	/**
-	 * Create a call.
-	 * @param waiting the thread that decodes a large result, or null
-	 */
 	ClientCallMono(ClientCall call, @Nullable WaitingCaller waiting) {
 		super(call);
 		this.waiting = waiting;
 		this.attempts = new CallAttempts(call, this, Long.MAX_VALUE);
+	}
+
+	/** Return the result of a forwarded call. */
+	public static Mono<Object> of(ClientCall call) {
+		return of(call, null);
+	}
+
+	/**
+	 * Return the result of a call.
+	 * @param waiting the thread that decodes a large result, or null
+	 */
+	static Mono<Object> of(ClientCall call, @Nullable WaitingCaller waiting) {
+		return call.isOneWay() ? OneWayCall.create(call) : new ClientCallMono(call, waiting);
 	}
 
 	@Override
@@ -41,6 +47,10 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 	@Override
 	protected void begin(long now) {
 		this.call.begin(currentContext(), now);
+		beginAttempts(now);
+	}
+
+	protected void beginAttempts(long now) {
 		this.attempts.begin(now);
 	}
 
@@ -92,9 +102,13 @@ public final class ClientCallMono extends CallMono<ClientCall, Payload, Object> 
 
 	@Override
 	protected Throwable tooLate() {
-		RpcException failure = ClientFailures.deadlineExceeded(this.call, null);
+		RpcException failure = timeout();
 		this.call.end(failure.status(), failure);
 		return failure;
+	}
+
+	protected RpcException timeout() {
+		return ClientFailures.deadlineExceeded(this.call, null);
 	}
 
 	@Override

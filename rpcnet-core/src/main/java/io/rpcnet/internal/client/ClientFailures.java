@@ -69,6 +69,11 @@ final class ClientFailures {
 			return deadlineExceeded(call, failure);
 		}
 		RpcException decoded = decode(call, failure);
+		// The node may notice the deadline first, and does not know that it is inherited
+		if (decoded.status() == RpcStatus.DEADLINE_EXCEEDED && call.deadline().isInherited()
+				&& call.deadline().nanos() - System.nanoTime() < NO_TIME) {
+			return deadlineExceeded(call, failure);
+		}
 		CachedToken ownToken = call.clientMethod().ownToken();
 		// A rejection by a client interceptor or a handler does not invalidate the token
 		if (ownToken != null && decoded.status() == RpcStatus.UNAUTHENTICATED
@@ -105,6 +110,15 @@ final class ClientFailures {
 		}
 		String noToken = (call.tokens() instanceof CachedToken token) ? token.obstacle() : null;
 		return (noToken != null) ? noToken : call.clientMethod().selector().missing(call.tags());
+	}
+
+	/** Return the failure of a one-way call that has waited for its window in vain. */
+	static RpcException tooManyUnanswered(ClientCall call) {
+		return create(call, RpcStatus.UNAVAILABLE,
+				("The one-way call to '%s' was not sent within %s, because too many earlier calls still wait for their handlers: "
+						+ "call less often, add nodes or handler threads, or raise the timeout.")
+					.formatted(call.printableRoute(), call.deadline().describe(call.policy().settings())),
+				null);
 	}
 
 	/** Return the failure of a call that has completed without a required result. */

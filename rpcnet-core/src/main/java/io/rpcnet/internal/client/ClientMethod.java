@@ -24,7 +24,6 @@ import io.rpcnet.internal.context.CallerLookup;
 import io.rpcnet.internal.context.CallerResolver;
 import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.credentials.CachedToken;
 import io.rpcnet.internal.credentials.TokenRelay;
@@ -53,12 +52,13 @@ import io.rpcnet.internal.wire.RouteMetadata;
  * @param latency the mean latency of its calls, which all copies share
  * @param warnings warns of calls that get the wrong context
  * @param pending counts the calls that a shutdown waits for
+ * @param window bounds the unanswered calls of a typed client's one-way method, or null
  */
 public record ClientMethod(ContractMethod contractMethod, int version, MethodCodec codec, NodeSelector selector,
 		Supplier<Policy> policy, List<RpcClientInterceptor> interceptors, MethodMonitor monitor,
 		@Nullable CallTracer tracer, @Nullable TokenSource tokens, CallerResolver callers,
 		@Nullable CachedToken ownToken, @Nullable VoucherSource vouchers, RetryBudget budget, MethodLatency latency,
-		CallerWarnings warnings, PendingCalls.Counter pending) {
+		CallerWarnings warnings, PendingCalls.Counter pending, @Nullable OneWayWindow window) {
 
 	/**
 	 * Create the method of a director, which has neither interceptors nor its own tokens.
@@ -67,9 +67,8 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 			Supplier<Policy> policy, MethodMonitor monitor, @Nullable CallTracer tracer,
 			@Nullable VoucherSource vouchers, RetryBudget budget) {
 		return new ClientMethod(method, version, codec, selector, policy, List.of(), monitor, tracer, null,
-				CallerResolver.NONE, null, vouchers, budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings(),
-				new PendingCalls().of(method.route()));
+				CallerResolver.NONE, null, vouchers, budget, new MethodLatency(), new CallerWarnings(),
+				new PendingCalls().of(method.route()), null);
 	}
 
 	/**
@@ -130,13 +129,13 @@ public record ClientMethod(ContractMethod contractMethod, int version, MethodCod
 	public ClientMethod with(Supplier<Policy> policy) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, this.selector, policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.warnings, this.pending);
+				this.latency, this.warnings, this.pending, this.window);
 	}
 
 	public ClientMethod with(NodeSelector selector) {
 		return new ClientMethod(this.contractMethod, this.version, this.codec, selector, this.policy, this.interceptors,
 				this.monitor, this.tracer, this.tokens, this.callers, this.ownToken, this.vouchers, this.budget,
-				this.latency, this.warnings, this.pending);
+				this.latency, this.warnings, this.pending, this.window);
 	}
 
 	/**

@@ -54,7 +54,7 @@ final class ClientMethodMono extends Mono<Object> implements MethodSubscription.
 
 	private static Mono<Object> send(ClientCall call, @Nullable WaitingCaller waiting) {
 		Mono<Void> reading = call.fileReading();
-		Mono<Object> result = new ClientCallMono(call, waiting);
+		Mono<Object> result = ClientCallMono.of(call, waiting);
 		return (reading != null) ? reading.then(result) : result;
 	}
 

@@ -13,7 +13,6 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.node.Attempt;
 import io.rpcnet.internal.balancer.node.NodeConnection;
-import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.KotlinElements;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.Baggage;
@@ -84,13 +83,10 @@ final class ClientPayloads {
 
 	private static Destination destination(ClientCall call, @Nullable NodeConnection chosen) {
 		boolean local = chosen == null || chosen.region() == null;
-		if (call.clientMethod().contractMethod().interaction() != Interaction.FIRE_AND_FORGET) {
-			return local ? Destination.THIS_REGION : Destination.OTHER_REGION;
+		if (call.isOneWay()) {
+			return local ? Destination.THIS_REGION_ONE_WAY : Destination.OTHER_REGION_ONE_WAY;
 		}
-		if (call.deadline().onlyToStart()) {
-			return local ? Destination.THIS_REGION_ONLY_TO_START : Destination.OTHER_REGION_ONLY_TO_START;
-		}
-		return local ? Destination.THIS_REGION : Destination.OTHER_REGION_ONE_WAY;
+		return local ? Destination.THIS_REGION : Destination.OTHER_REGION;
 	}
 
 	private static ByteBuf encodeArguments(ClientCall call) {

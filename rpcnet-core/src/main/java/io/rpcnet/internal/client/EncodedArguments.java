@@ -22,6 +22,8 @@ import io.rpcnet.internal.thread.RpcScheduler;
  * upload when its request ends.</li>
  * <li>The arguments of a <b>future</b> or a <b>publisher</b> are encoded before its
  * subscription returns, because the caller may change them afterwards.</li>
+ * <li>The arguments of a <b>one-way call</b> are encoded before it waits for its
+ * {@link OneWayWindow}, which counts their bytes.</li>
  * </ul>
  */
 final class EncodedArguments {
@@ -59,7 +61,7 @@ final class EncodedArguments {
 	 */
 	static @Nullable EncodedArguments of(ClientMethod method, @Nullable Object[] arguments,
 			@Nullable AtomicInteger consumed) {
-		boolean once = method.codec().hasFileArguments()
+		boolean once = method.window() != null || method.codec().hasFileArguments()
 				|| (returnsEarly(method) && method.codec().arguments().mayChange());
 		return once ? new EncodedArguments(method, arguments, consumed) : null;
 	}
@@ -105,6 +107,11 @@ final class EncodedArguments {
 	/** Record that the call has succeeded, so that it needs no snapshot. */
 	void skipSnapshot() {
 		this.needsSnapshot = false;
+	}
+
+	/** Encode the arguments, and return their size. An attempt reports a failure. */
+	int size() {
+		return (encode(null) instanceof ByteBuf encoded) ? encoded.readableBytes() : 0;
 	}
 
 	/** Return the payload of one attempt. */

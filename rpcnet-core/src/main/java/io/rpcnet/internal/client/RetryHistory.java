@@ -63,6 +63,9 @@ final class RetryHistory {
 
 	private int lastResorts;
 
+	/** How often the attempts of a one-way call have started anew. */
+	private int rounds;
+
 	/** The failure that has caused the last retry. */
 	private @Nullable Throwable retried;
 
@@ -149,7 +152,42 @@ final class RetryHistory {
 		if (starting != null) {
 			return retry(failed, failure, new Decision.Retry(RetryReason.UNEXECUTED, 0, starting));
 		}
+		OneWayCall returned = this.call.returned();
+		if (returned != null && mayPass(failed, failure)) {
+			return beginAgain(returned, failure);
+		}
 		return (reason == null || reason == RetryReason.REFUSED) ? Decision.FAIL : Decision.GIVE_UP;
+	}
+
+	/** Return whether a call was not executed, for a reason that passes with time. */
+	private boolean mayPass(Attempt failed, RemoteFailure failure) {
+		if (failure.isAtCapacity()) {
+			return true;
+		}
+		boolean unsent = failure.kind() == RemoteFailure.Kind.UNSENT || failed.chosen() == null;
+		return failure.status() == RpcStatus.UNAVAILABLE && (unsent || failure.isRejected() || failure.isNotForwarded())
+				&& !this.call.isBroadcast() && !selector().workers().isClosed();
+	}
+
+	/**
+	 * Start the attempts of a one-way call anew, after a delay. No caller is left to do
+	 * that, so only a deadline of the call or its method ends it.
+	 */
+	private Decision beginAgain(OneWayCall returned, RemoteFailure failure) {
+		long backoff = RetryPolicy.DEFAULT.delay(++this.rounds, failure.retryAfter());
+		long delay = this.call.deadline().onlyToStart() ? backoff : inTime(backoff);
+		if (delay < 0) {
+			return Decision.FAIL;
+		}
+		if (failure.kind() == RemoteFailure.Kind.LOCAL || failure.isNotForwarded()) {
+			returned.lacksNode(ClientFailures.decode(this.call, failure.cause()));
+		}
+		this.rejecting = Set.of();
+		this.failing = Set.of();
+		this.sent = 1;
+		this.lastResorts = 0;
+		this.retried = failure.cause();
+		return new Decision.Retry(RetryReason.UNEXECUTED, delay, null);
 	}
 
 	private Decision retry(Attempt failed, RemoteFailure failure, Decision.Retry retry) {

@@ -169,9 +169,12 @@ public final class ArgumentsCodec {
 			.encode((this.form == ArgumentForm.ARRAY) ? pick(arguments) : arguments[this.values.get(0).position()]);
 	}
 
-	/** Like {@link #encode}, but the payload need not be released. */
+	/**
+	 * Like {@link #encode}, but the payload need not be released, and shares no bytes
+	 * with the arguments.
+	 */
 	public ByteBuf encodeToKeep(@Nullable Object[] arguments) {
-		return RawCodec.unpooled(encode(arguments));
+		return this.mayChange ? RawCodec.unpooled(encode(arguments)) : RawCodec.copied(encode(arguments));
 	}
 
 	private @Nullable Object[] pick(@Nullable Object[] arguments) {

@@ -73,9 +73,11 @@ record RawCodec(Class<?> type, boolean handedOver, boolean copies) implements Va
 
 	/** Return the bytes of an encoded value in a buffer that need not be released. */
 	static ByteBuf unpooled(ByteBuf encoded) {
-		if (outlivesRelease(encoded) || ChunkedOutput.hasCreated(encoded)) {
-			return encoded;
-		}
+		return (outlivesRelease(encoded) || ChunkedOutput.hasCreated(encoded)) ? encoded : copied(encoded);
+	}
+
+	/** Return a copy that need not be released, and release the original. */
+	static ByteBuf copied(ByteBuf encoded) {
 		try {
 			return Unpooled.copiedBuffer(encoded);
 		}

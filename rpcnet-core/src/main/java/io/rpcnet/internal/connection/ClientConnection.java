@@ -6,7 +6,6 @@ import java.util.List;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.wire.ServerIdentity;
 
 /**
@@ -49,12 +48,6 @@ public interface ClientConnection extends RSocket {
 	 * false or the connection is closed
 	 */
 	void watchResponsiveness(ResponsivenessListener listener);
-
-	/**
-	 * Report the one-way calls that are still unsent when the connection closes.
-	 * @param dropped receives each call
-	 */
-	void reportUnsent(DroppedOneWayCalls dropped);
 
 	/**
 	 * Is notified whether the peer of a connection is unresponsive.

@@ -2,7 +2,6 @@ package io.rpcnet.internal.connection;
 
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
@@ -19,7 +18,6 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.call.DroppedErrors;
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.PacedFlux;
 import io.rpcnet.internal.frame.RequestResponseRequester;
@@ -118,13 +116,6 @@ class RequesterRSocket extends RSocketProxy implements ClientConnection {
 	@Override
 	public void watchResponsiveness(ResponsivenessListener listener) {
 		UnresponsivePeerDetector.start(this.connection, listener);
-	}
-
-	@Override
-	public void reportUnsent(DroppedOneWayCalls dropped) {
-		SocketAddress peer = this.connection.remoteAddress();
-		this.connection.onOneWayDropped((reason) -> dropped.report(peer, reason));
-		this.connection.onInactive(dropped::summarize);
 	}
 
 	FrameConnection connection() {

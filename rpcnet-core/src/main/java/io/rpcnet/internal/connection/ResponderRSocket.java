@@ -9,9 +9,11 @@ import org.reactivestreams.Publisher;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.frame.FrameConnection;
 import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.frame.PacedFlux;
+import io.rpcnet.internal.wire.CallMetadata;
 
 /**
  * The responder of a connection. Sends the items of streams and channels no faster than
@@ -52,6 +54,9 @@ final class ResponderRSocket extends RSocketProxy {
 	}
 
 	Mono<Payload> respond(Payload payload) {
+		if (payload.hasMetadata() && CallMetadata.isOneWay(payload.metadata())) {
+			return OneWayAnswer.to(fireAndForget(payload));
+		}
 		return isLarge(payload) ? counted(payload, super.requestResponse(payload)) : super.requestResponse(payload);
 	}
 

@@ -530,7 +530,7 @@ public final class RecentCalls implements CallMonitor {
 			}
 			if (failure != null) {
 				Node node = call.node();
-				method.record(failure, (node != null) ? node.label() : "", route(call.handler()), call.isOneWay(),
+				method.record(failure, (node != null) ? node.label() : "", route(call.handler()), call.hidesFailure(),
 						call.requestId(), millis, now);
 			}
 		}
@@ -544,7 +544,7 @@ public final class RecentCalls implements CallMonitor {
 			int now = second(nanos);
 			FailureCounts equal = RecentCalls.this.lateFailures
 				.use(new FailureCounts.Key(this.declared.counts, "", RpcStatus.INTERNAL, Reason.EXCEPTION,
-						Details.name(thrown.getClass().getName()), "", call.isOneWay()), now);
+						Details.name(thrown.getClass().getName()), "", call.hidesFailure()), now);
 			if (equal != null) {
 				equal.add(call.requestId(), thrown, TimeUnit.NANOSECONDS.toMillis(nanos - call.started()), now);
 			}

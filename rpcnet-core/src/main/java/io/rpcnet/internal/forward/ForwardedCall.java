@@ -12,6 +12,7 @@ import reactor.core.publisher.Operators;
 
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.ForwardedRequest;
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.client.ClientCall;
 import io.rpcnet.internal.client.ClientCallFlux;
 import io.rpcnet.internal.client.ClientCallMono;
@@ -34,9 +35,7 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 
 	@Override
 	public Mono<Payload> requestResponse(Payload payload) {
-		// Another region waits only until its one-way call is passed on
-		return single(this.request.metadata().oneWay() ? Interaction.FIRE_AND_FORGET : Interaction.REQUEST_RESPONSE,
-				payload);
+		return single(Interaction.REQUEST_RESPONSE, payload);
 	}
 
 	private <T> Mono<T> single(Interaction interaction, Payload payload) {
@@ -73,7 +72,7 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 	}
 
 	private void call(Interaction interaction, Object argument, CoreSubscriber<?> actual) {
-		boolean withoutResponse = interaction == Interaction.FIRE_AND_FORGET && !this.request.metadata().oneWay();
+
 		ClientMethod method = null;
 		CorePublisher<Object> results;
 		@Nullable CallSpan span;
@@ -82,14 +81,14 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 			span = this.client.span(method, this.request);
 			ClientCall call = ClientCall.of(method, new Object[] { argument }, this.request);
 			results = switch (interaction) {
-				case FIRE_AND_FORGET, REQUEST_RESPONSE ->
-					withoutResponse ? reportingLoss(new ClientCallMono(call), method) : new ClientCallMono(call);
+				case REQUEST_RESPONSE -> ClientCallMono.of(call);
+				case FIRE_AND_FORGET -> reportingLoss(call, method, actual);
 				default -> ClientCallFlux.of(call);
 			};
 		}
 		catch (Throwable ex) {
-			if (withoutResponse) {
-				this.client.reportDropped(method, this.request, ex);
+			if (interaction == Interaction.FIRE_AND_FORGET) {
+				reportLoss(method, ex, actual);
 			}
 			Operators.error(actual, WireErrors.forward(ex, this.request.metadata().requestId()));
 			return;
@@ -98,9 +97,20 @@ record ForwardedCall(ForwardingClient client, ForwardedRequest request) implemen
 		results.subscribe((span != null) ? new TracedResponses(responses, span) : responses);
 	}
 
-	private Mono<Object> reportingLoss(Mono<Object> oneWay, ClientMethod method) {
-		return oneWay.doOnError((failure) -> this.client.reportDropped(method, this.request, failure))
-			.doOnCancel(() -> this.client.reportDropped(method, this.request, DroppedOneWayCalls.cutOff()));
+	// A call that has been sent continues when a drain cancels it
+	private Mono<Object> reportingLoss(ClientCall call, ClientMethod method, CoreSubscriber<?> actual) {
+		return ClientCallMono.of(call).doOnError((failure) -> reportLoss(method, failure, actual)).doOnCancel(() -> {
+			if (call.node() == null) {
+				reportLoss(method, DroppedOneWayCalls.cutOff(), actual);
+			}
+		});
+	}
+
+	private void reportLoss(@Nullable ClientMethod method, Throwable failure, CoreSubscriber<?> actual) {
+		OneWayAnswer answer = OneWayAnswer.of(actual.currentContext());
+		if (answer == null || !answer.isAwaited()) {
+			this.client.reportDropped(method, this.request, failure);
+		}
 	}
 
 }

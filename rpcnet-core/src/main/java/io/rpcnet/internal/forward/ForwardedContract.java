@@ -118,7 +118,7 @@ final class ForwardedContract {
 			MethodCodec codec) {
 		return ClientMethod.forwarded(Objects.requireNonNull(this.methods.get(interaction)), request.version(), codec,
 				new MethodAwareSelector(request.fromRegion() ? this.immediateSelector : this.selector, request.route(),
-						request.version(), request.signature(), interaction == Interaction.FIRE_AND_FORGET),
+						request.version(), request.signature()),
 				policy(request, dataMimeType), Objects.requireNonNull(this.monitors.get(interaction)), this.tracer,
 				this.vouchers, this.budget);
 	}

@@ -10,7 +10,6 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.internal.balancer.NodeConnector;
 import io.rpcnet.internal.balancer.discovery.DirectorNodes;
 import io.rpcnet.internal.balancer.discovery.FixedAddress;
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.connection.ClientConnection;
 import io.rpcnet.internal.connection.RpcConnectionFactory;
 import io.rpcnet.internal.credentials.CachedToken;
@@ -26,24 +25,17 @@ import io.rpcnet.internal.credentials.CachedToken;
  * configured host names
  * @param directors the directors that calls go to, or null if they go to members
  * @param attached the workers that are attached to this director, or null
- * @param dropped is told of one-way calls that a connection has not sent
  */
 public record RoutingConnector(RpcConnectionFactory factory, @Nullable CachedToken token, boolean verifyHostNames,
-		@Nullable DirectorNodes directors, @Nullable AttachedWorkers attached,
-		DroppedOneWayCalls dropped) implements NodeConnector {
-
-	@Override
-	public Mono<ClientConnection> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
-			Predicate<List<String>> trusted) {
-		return open(address, member, fixed, trusted).doOnNext((socket) -> socket.reportUnsent(this.dropped));
-	}
+		@Nullable DirectorNodes directors, @Nullable AttachedWorkers attached) implements NodeConnector {
 
 	@Override
 	public @Nullable String obstacle() {
 		return (this.token != null) ? this.token.obstacle() : null;
 	}
 
-	private Mono<ClientConnection> open(String address, @Nullable String member, @Nullable FixedAddress fixed,
+	@Override
+	public Mono<ClientConnection> connect(String address, @Nullable String member, @Nullable FixedAddress fixed,
 			Predicate<List<String>> trusted) {
 		Mono<ClientConnection> worker = (this.attached != null) ? this.attached.connect(address) : null;
 		if (worker != null) {

@@ -76,8 +76,6 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private final boolean ofClient;
 
-	private volatile @Nullable Runnable inactiveListener;
-
 	private volatile Consumer<RpcException> oneWayListener = (reason) -> {
 	};
 
@@ -110,8 +108,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.limits = new InboundLimits(this, this.streams, limits);
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
 		this.sender = new FrameSender(channel, this.streams, limits, clock,
-				this.ofClient ? null : new UnsentResponses(memory, this::responseRefused), this::listen,
-				new UnsentOneWayCalls(channel, this::oneWayDropped));
+				this.ofClient ? null : new UnsentResponses(memory, this::responseRefused), this::listen);
 		this.receipts = new Receipts(this, clock);
 	}
 
@@ -140,20 +137,11 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	/**
-	 * Set the listener for fire-and-forget requests that this connection drops: received
-	 * ones that exceed a limit, and those that are still unsent when it closes.
+	 * Set the listener for received fire-and-forget requests that exceed a limit.
 	 * @param listener receives the reason for each request, on the event loop
 	 */
 	public void onOneWayDropped(Consumer<RpcException> listener) {
 		this.oneWayListener = listener;
-	}
-
-	/**
-	 * Set what runs once a closed connection has reported its unsent one-way calls, which
-	 * is after {@link #onClose()} has completed.
-	 */
-	public void onInactive(Runnable listener) {
-		this.inactiveListener = listener;
 	}
 
 	private void responseRefused() {
@@ -338,10 +326,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.dispatcher.closeInbound();
 		this.sender.close();
 		this.dispatcher.failConfirmation(failure);
-		Runnable listener = this.inactiveListener;
-		if (listener != null) {
-			listener.run();
-		}
+
 	}
 
 	@Override

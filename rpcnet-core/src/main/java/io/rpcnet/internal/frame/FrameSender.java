@@ -69,8 +69,6 @@ public final class FrameSender {
 
 	private final SendPacer pacer;
 
-	private final UnsentOneWayCalls oneWay;
-
 	private @Nullable ByteBuf batch;
 
 	private boolean backlogged;
@@ -100,12 +98,11 @@ public final class FrameSender {
 	 * @param responses counts what is unsent, or null for a client, whose requests are
 	 * counted where they come from
 	 * @param listener called when {@link #isBacklogged()} changes
-	 * @param oneWay reports the fire-and-forget requests that are not sent
 	 */
 	FrameSender(Channel channel, StreamTable streams, FrameLimits limits, LongSupplier clock,
-			@Nullable UnsentResponses responses, Runnable listener, UnsentOneWayCalls oneWay) {
+			@Nullable UnsentResponses responses, Runnable listener) {
 		this.channel = channel;
-		this.oneWay = oneWay;
+
 		this.streams = streams;
 		this.longestFragment = limits.fragmentSize();
 		this.responses = responses;
@@ -199,7 +196,7 @@ public final class FrameSender {
 	 */
 	void append(ByteBuf toSend) {
 		if (!isOpen()) {
-			this.oneWay.discarded(toSend);
+
 			toSend.release();
 			return;
 		}
@@ -218,10 +215,7 @@ public final class FrameSender {
 		if (FrameHeaderCodec.nativeFrameType(toSend) == FrameType.CANCEL && this.streams.isLocal(streamId)) {
 			drop(streamId);
 		}
-		if (this.fragments.offer(streamId, toSend)) {
-			this.oneWay.queued(streamId, toSend);
-		}
-		else {
+		if (!this.fragments.offer(streamId, toSend)) {
 			write(toSend);
 		}
 	}
@@ -259,7 +253,7 @@ public final class FrameSender {
 	void write(ByteBuf toSend) {
 		this.hasSent = this.hasSent || FrameHeaderCodec.nativeFrameType(toSend) != FrameType.KEEPALIVE;
 		this.streams.sent(toSend);
-		boolean endsOneWay = this.oneWay.endsRequest(toSend);
+
 		int length = toSend.readableBytes();
 		// A long frame is copied in part: then its header is in one TLS record with the
 		// length, and the receiver can choose how to read the rest
@@ -271,12 +265,7 @@ public final class FrameSender {
 		toSend.readBytes(target, copied);
 		if (copied < length) {
 			writeBatch();
-		}
-		if (endsOneWay) {
-			this.oneWay.addToNextWrite();
-		}
-		if (copied < length) {
-			this.channel.write(toSend, this.oneWay.nextWrite());
+			this.channel.write(toSend, this.channel.voidPromise());
 		}
 		else {
 			toSend.release();
@@ -365,7 +354,7 @@ public final class FrameSender {
 			// Cleared first: a write that fails may close the connection, and so call
 			// back here
 			this.batch = null;
-			this.channel.write(full, this.oneWay.nextWrite());
+			this.channel.write(full, this.channel.voidPromise());
 		}
 	}
 
@@ -464,10 +453,6 @@ public final class FrameSender {
 		}
 	}
 
-	UnsentOneWayCalls oneWayCalls() {
-		return this.oneWay;
-	}
-
 	/**
 	 * Return whether an upload still makes progress: the operating system has taken
 	 * queued bytes since the last call, or the peer may still be receiving fragments.
@@ -530,7 +515,7 @@ public final class FrameSender {
 	 */
 	void close() {
 		this.pacer.close();
-		this.oneWay.close();
+
 		this.fragments.clear();
 		countChannel();
 		if (this.batch != null) {

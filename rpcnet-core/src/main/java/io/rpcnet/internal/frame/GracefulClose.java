@@ -29,11 +29,6 @@ final class GracefulClose {
 	/** How long to wait for the peer to close after the output is shut down. */
 	private static final Duration LINGERING = Duration.ofSeconds(1);
 
-	/**
-	 * The same if one-way calls may still be in transit, which nothing else waits for.
-	 */
-	private static final Duration LINGERING_FOR_CALLS = Duration.ofSeconds(8);
-
 	private final Channel channel;
 
 	private final FrameSender sender;
@@ -87,9 +82,8 @@ final class GracefulClose {
 		SslHandler tls = this.channel.pipeline().get(SslHandler.class);
 		ChannelFuture encrypted = (tls != null) ? tls.closeOutbound() : this.channel.newSucceededFuture();
 		encrypted.addListener((done) -> duplex.shutdownOutput());
-		Duration lingering = this.sender.oneWayCalls().hasWrittenWithin(LINGERING_FOR_CALLS) ? LINGERING_FOR_CALLS
-				: LINGERING;
-		this.channel.eventLoop().schedule(() -> this.channel.close(), lingering.toMillis(), TimeUnit.MILLISECONDS);
+
+		this.channel.eventLoop().schedule(() -> this.channel.close(), LINGERING.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 }

@@ -389,7 +389,7 @@ final class InboundLimits {
 		if (last) {
 			this.streams.forget(streamId);
 		}
-		// The sender of a one-way call does not learn of the rejection
+		// The sender of REQUEST_FNF does not learn of the rejection
 		long limit = (payload.opened() == FrameType.REQUEST_FNF) ? Integer.MAX_VALUE : this.limits.maxDropped();
 		return payload.drop(frame.readableBytes()) > limit
 				&& close("it keeps sending a payload that was rejected; see '%s'".formatted(this.limits.payloadKey()));

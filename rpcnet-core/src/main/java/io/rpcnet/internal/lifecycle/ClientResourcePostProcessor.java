@@ -26,6 +26,8 @@ final class ClientResourcePostProcessor implements MergedBeanDefinitionPostProce
 	/** The newest is first, because it may use the older ones while it closes. */
 	private final Deque<ClientResource> resources = new ConcurrentLinkedDeque<>();
 
+	private final Deque<OutgoingCalls> callers = new ConcurrentLinkedDeque<>();
+
 	private ClientResourcePostProcessor() {
 	}
 
@@ -53,11 +55,15 @@ final class ClientResourcePostProcessor implements MergedBeanDefinitionPostProce
 		if (bean instanceof ClientResource resource) {
 			this.resources.push(resource);
 		}
+		if (bean instanceof OutgoingCalls calls) {
+			this.callers.add(calls);
+		}
 		return bean;
 	}
 
 	@Override
 	public void destroy() {
+		this.callers.forEach(OutgoingCalls::awaitOneWayCalls);
 		while (!this.resources.isEmpty()) {
 			ClientResource resource = this.resources.pop();
 			try {

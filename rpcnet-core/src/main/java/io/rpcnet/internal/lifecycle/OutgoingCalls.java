@@ -11,4 +11,10 @@ public interface OutgoingCalls {
 	 */
 	void awaitCalls(long deadline);
 
+	/**
+	 * Block for a few seconds at most until all one-way calls are answered. Call before
+	 * the connections close.
+	 */
+	void awaitOneWayCalls();
+
 }

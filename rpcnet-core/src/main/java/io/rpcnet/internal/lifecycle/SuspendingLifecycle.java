@@ -78,6 +78,7 @@ public final class SuspendingLifecycle
 		}
 		else if (!this.suspended) {
 			this.suspended = true;
+			inOrderOfCreation(OutgoingCalls.class).forEach(OutgoingCalls::awaitOneWayCalls);
 			List<Suspendable> beans = new ArrayList<>(inOrderOfCreation(Suspendable.class));
 			Collections.reverse(beans);
 			beans.forEach(Suspendable::suspend);

@@ -2,6 +2,7 @@ package io.rpcnet.internal.proxy;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -34,12 +35,14 @@ import io.rpcnet.internal.balancer.SingleNodeSelector;
 import io.rpcnet.internal.balancer.node.MethodLatency;
 import io.rpcnet.internal.call.CallMonitor;
 import io.rpcnet.internal.call.CallTracer;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.Side;
 import io.rpcnet.internal.client.BroadcastWait;
 import io.rpcnet.internal.client.CallerWarnings;
 import io.rpcnet.internal.client.ClientFallback;
 import io.rpcnet.internal.client.ClientInvoker;
 import io.rpcnet.internal.client.ClientMethod;
+import io.rpcnet.internal.client.OneWayWindow;
 import io.rpcnet.internal.client.RetryBudget;
 import io.rpcnet.internal.client.result.PendingCalls;
 import io.rpcnet.internal.client.settings.CallSettings;
@@ -70,6 +73,9 @@ import io.rpcnet.internal.wire.RouteMetadata;
 public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCalls {
 
 	private static final Logger logger = LoggerFactory.getLogger(ProxyRpcClientFactory.class);
+
+	/** How long closing the connections waits for the answers to one-way calls. */
+	private static final Duration LAST_WAIT = Duration.ofSeconds(8);
 
 	private final NodeConnections connections;
 
@@ -105,6 +111,10 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 
 	private final PendingCalls pending = new PendingCalls();
 
+	private final PendingCalls unanswered = new PendingCalls();
+
+	private final DroppedOneWayCalls dropped;
+
 	private volatile boolean ready;
 
 	private volatile Consumer<Collection<ClientMethod>> check = (methods) -> {
@@ -127,6 +137,7 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 		this.policies = settings;
 		this.interceptors = List.copyOf(interceptors);
 		this.monitor = monitor;
+		this.dropped = new DroppedOneWayCalls(Side.CLIENT, monitor);
 		this.tracer = tracer;
 		this.tokens = tokens;
 		this.regions = regions;
@@ -189,7 +200,25 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 
 	@Override
 	public void awaitCalls(long deadline) {
-		this.pending.await(deadline);
+		Map<String, Long> left = this.pending.await(deadline);
+		if (!left.isEmpty()) {
+			logger.warn("The shutdown cuts off outgoing calls or their stages, because some are still in flight after "
+					+ "'rpcnet.lifecycle.drain-timeout': {}. If the application keeps making calls, stop that in "
+					+ "Lifecycle.stop() or for a ContextClosedEvent, because destroy methods run later", left);
+		}
+		this.unanswered.await(deadline);
+	}
+
+	@Override
+	public void awaitOneWayCalls() {
+		Map<String, Long> left = this.unanswered.await(System.nanoTime() + LAST_WAIT.toNanos());
+		if (!left.isEmpty()) {
+			logger
+				.warn("Closing the connections although one-way calls are unanswered: {}. Those that wait in a node's queue still run, "
+						+ "and the others are lost. To wait longer at shutdown, raise 'rpcnet.lifecycle.drain-timeout'",
+						left);
+		}
+		this.dropped.summarize();
 	}
 
 	/** Check the methods of each client, including those that are created later. */
@@ -243,14 +272,14 @@ public final class ProxyRpcClientFactory implements RpcClientFactory, OutgoingCa
 		String contract = method.service();
 		int version = called.version();
 		long signature = CallerSignature.ofType(called.type());
-		NodeSelector selector = new MethodAwareSelector(nodes, method.route(), version, signature,
-				method.interaction() == Interaction.FIRE_AND_FORGET);
+		NodeSelector selector = new MethodAwareSelector(nodes, method.route(), version, signature);
+		OneWayWindow window = (method.interaction() == Interaction.FIRE_AND_FORGET)
+				? new OneWayWindow(this.dropped, this.unanswered.of(method.route())) : null;
 		return new ClientMethod(method, version, codec, selector, policy(method, version, signature, codec, Map.of()),
 				this.interceptors, this.monitor.monitor(Side.CLIENT, method), this.tracer,
 				this.tokens.ofRequests(contract, fixed), this.tokens.callers(contract, fixed),
 				this.tokens.ofApplication(contract, fixed), this.tokens.withholding().of(contract), budget,
-				new MethodLatency(method.interaction() != Interaction.FIRE_AND_FORGET), new CallerWarnings(),
-				this.pending.of(method.route()));
+				new MethodLatency(), new CallerWarnings(), this.pending.of(method.route()), window);
 	}
 
 	private Supplier<ClientMethod.Policy> policy(ContractMethod method, int version, long signature, MethodCodec codec,

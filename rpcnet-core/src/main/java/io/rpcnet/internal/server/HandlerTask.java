@@ -75,7 +75,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	// itself may get the same exception from other pools
 	private Disposable submit() {
 		try {
-			// The caller of a one-way call would not learn of a rejection
+			// A one-way call may wait, because its caller does not
 			ServiceMethod method = this.call.serviceMethod();
 			boolean sheddable = this.call.isLimited() && !this.call.isOneWay() && method.isRejectedEarly();
 			return method.executor().schedule(this, sheddable ? this : null, this.call.lentThread());

@@ -7,10 +7,10 @@ import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.context.ThreadLocals;
@@ -56,7 +56,7 @@ public final class HttpAcceptor {
 	 */
 	public Mono<Payload> requestResponse(SocketAddress peer, @Nullable Caller caller, Payload request,
 			@Nullable LentThread thread) {
-		return limited(peer, new CallOrigin(caller, null, thread)).requestResponse(request);
+		return limited(peer, new CallOrigin(caller, thread)).requestResponse(request);
 	}
 
 	/**
@@ -66,7 +66,7 @@ public final class HttpAcceptor {
 	 * stream, the error may be signalled concurrently with an item
 	 */
 	public Flux<Payload> requestStream(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return limited(peer, new CallOrigin(caller, null, null)).requestStream(request);
+		return limited(peer, new CallOrigin(caller, null)).requestStream(request);
 	}
 
 	/**
@@ -74,17 +74,13 @@ public final class HttpAcceptor {
 	 * outlives its request, so it gets only the thread-locals in the subscriber's
 	 * context.
 	 * @param caller the caller if it is already authenticated, or null
-	 * @return completes when the handler is about to be invoked, or when a director has
-	 * sent the call. Fails if the call is rejected before that
+	 * @return completes when the handler is about to be invoked. Fails if the call is
+	 * rejected before that
 	 */
 	public Mono<Void> fireAndForget(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return Mono.deferContextual((ofFilters) -> {
-			// The first signal wins
-			Sinks.Empty<Void> accepted = Sinks.empty();
-			limited(peer, new CallOrigin(caller, accepted::tryEmitEmpty, null)).fireAndForget(request)
-				.subscribe(null, accepted::tryEmitError, accepted::tryEmitEmpty, ThreadLocals.of(ofFilters));
-			return accepted.asMono();
-		});
+		return OneWayAnswer.to(limited(peer, new CallOrigin(caller, null)).fireAndForget(request))
+			.then()
+			.contextWrite(ThreadLocals::of);
 	}
 
 	/**
@@ -98,7 +94,7 @@ public final class HttpAcceptor {
 					failure.status(), String.valueOf(failure.getMessage()), true);
 			this.runtime.rejections().forEach((listener) -> listener.rejected(rejected));
 		}
-		responder(peer, new CallOrigin(null, null, null)).reject(request, failure);
+		responder(peer, new CallOrigin(null, null)).reject(request, failure);
 		request.release();
 	}
 

@@ -39,6 +39,8 @@ abstract class QueuedCall extends MonitoredServerCall {
 
 	abstract long deadline();
 
+	abstract boolean isOneWay();
+
 	/** Return whether the node, the contract or the method has a concurrency limit. */
 	abstract boolean hasStaticLimit();
 

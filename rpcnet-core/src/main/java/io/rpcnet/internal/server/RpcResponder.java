@@ -4,6 +4,7 @@ import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Signal;
@@ -11,6 +12,7 @@ import reactor.core.publisher.Signal;
 import io.rpcnet.CallLabels;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.contract.Interaction;
@@ -60,12 +62,20 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 	}
 
 	private ServerCall newCall() {
+		return newCall(this.limits);
+	}
+
+	private ServerCall newOneWayCall(@Nullable OneWayAnswer answer) {
+		return newCall(this.limits.ofOneWayCall()).asOneWay(answer);
+	}
+
+	private ServerCall newCall(RequestLimits.Connection applied) {
 		// Operators of earlier handlers may have left keys on this event loop. Those on
 		// the thread of an HTTP request belong to its filters
 		if (this.admission.origin() == CallOrigin.RSOCKET) {
 			CallLabels.clearMdc();
 		}
-		return new ServerCall(this.runtime, this.peer, this.admission, this.limits);
+		return new ServerCall(this.runtime, this.peer, this.admission, applied);
 	}
 
 	@Override
@@ -75,7 +85,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	@Override
 	public void drop(Payload payload, RpcException failure) {
-		ServerFailures.fail(identify(payload).asOneWay(), failure);
+		ServerFailures.fail(identify(payload).asOneWay(null), failure);
 	}
 
 	/** Create a call that is rejected, reading no more than its metadata. */
@@ -91,18 +101,20 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 	}
 
 	@Override
-	public boolean reportsOneWayFailures() {
-		return this.admission.origin().confirmation() != null;
-	}
-
-	@Override
 	public Mono<Void> fireAndForget(Payload payload) {
-		Mono<Void> handled = handleOneWay(payload);
-		return reportsOneWayFailures() ? handled : handled.onErrorComplete();
+		return new Mono<>() {
+
+			@Override
+			public void subscribe(CoreSubscriber<? super Void> actual) {
+				OneWayAnswer answer = OneWayAnswer.of(actual.currentContext());
+				Mono<Void> handled = handleOneWay(newOneWayCall(answer), payload);
+				((answer != null) ? handled : handled.onErrorComplete()).subscribe(actual);
+			}
+
+		};
 	}
 
-	private Mono<Void> handleOneWay(Payload payload) {
-		ServerCall call = newCall().asOneWay();
+	private Mono<Void> handleOneWay(ServerCall call, Payload payload) {
 		try {
 			RSocket other = otherReceiver(call, payload);
 			if (other != null) {

@@ -22,6 +22,7 @@ import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
 import io.rpcnet.internal.call.MethodMonitor;
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
@@ -70,8 +71,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** Changes after the call is opened only if the deadline limits just the start. */
 	private volatile boolean limited;
 
-	/** Whether the deadline has passed before the handler of a one-way call started. */
-	private boolean expiredBeforeStart;
+	/** Null unless the caller of a one-way call waits for its start. */
+	private @Nullable OneWayAnswer answer;
 
 	private long deadline;
 
@@ -118,8 +119,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		this.labels = named;
 		this.codec = this.admission.codec(found, read, interaction);
 		// If no caller waits for the start of a one-way call, none would see it expire
-		this.limited = read.remainingMillis() != RouteMetadata.ANY_TIME
-				&& !(limitsOnlyStart() && origin().confirmation() == null);
+		this.limited = read.remainingMillis() != RouteMetadata.ANY_TIME && !(limitsOnlyStart() && this.answer == null);
 		this.deadline = this.limited ? started() + TimeUnit.MILLISECONDS.toNanos(read.remainingMillis()) : 0;
 		Caller known = this.admission.admit(found, read);
 		if (known != null) {
@@ -326,11 +326,15 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	/** Record that the arguments are read, so that the handler is invoked next. */
 	void acceptArguments() {
+		if (this.answer != null && !this.answer.tryStart()) {
+			throw context().isExpired() ? deadlineExceeded()
+					: new RpcException(RpcStatus.CANCELLED, "The call has ended before its handler could start.");
+		}
 		if (limitsOnlyStart()) {
-			liftDeadline();
+			this.limited = false;
+			InternalRpcContext.liftDeadline(context());
 		}
 		recordArgumentsRead();
-		this.admission.origin().confirm();
 	}
 
 	CallOrigin origin() {
@@ -341,26 +345,20 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.oneWay && opened(this.metadata).onlyToStart();
 	}
 
-	private synchronized void liftDeadline() {
-		if (this.expiredBeforeStart) {
-			throw deadlineExceeded();
-		}
-		this.limited = false;
-		InternalRpcContext.liftDeadline(context());
-	}
-
 	/**
 	 * Decide whether the call ends because its deadline has passed. A one-way call with a
 	 * general timeout either expires or starts, but never both.
 	 */
 	boolean tryExpire() {
-		if (!limitsOnlyStart()) {
-			return true;
-		}
-		synchronized (this) {
-			this.expiredBeforeStart = this.limited;
-			return this.limited;
-		}
+		return !limitsOnlyStart() || opened(this.answer).preventStart();
+	}
+
+	/**
+	 * Keep the handler of a one-way call from starting.
+	 * @return the answer if its caller still waits for it, or else null
+	 */
+	@Nullable OneWayAnswer preventStart() {
+		return (this.answer != null && this.answer.preventStart() && this.answer.isAwaited()) ? this.answer : null;
 	}
 
 	/** Return a thread that may run the blocking handler, or null. */
@@ -380,15 +378,24 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return !this.runtime.interceptors().isEmpty();
 	}
 
-	/** Mark the call as one-way, before anything can reject it. */
-	ServerCall asOneWay() {
+	/**
+	 * Mark the call as one-way, before anything can reject it.
+	 * @param answer null for a fire-and-forget request
+	 */
+	ServerCall asOneWay(@Nullable OneWayAnswer answer) {
+		this.answer = answer;
 		this.oneWay = true;
 		return this;
 	}
 
 	@Override
-	public boolean isOneWay() {
+	boolean isOneWay() {
 		return this.oneWay;
+	}
+
+	@Override
+	public boolean hidesFailure() {
+		return this.oneWay && (this.answer == null || !this.answer.isAwaited());
 	}
 
 	@Override
@@ -407,6 +414,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	@Override
 	void abandon() {
+		preventStart();
 		InternalRpcContext.cancel(context());
 		super.abandon();
 	}

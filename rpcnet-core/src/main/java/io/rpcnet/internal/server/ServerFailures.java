@@ -14,6 +14,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.log.Printable;
@@ -36,7 +37,7 @@ final class ServerFailures {
 
 	/** End a call with a failure, and return the error to send. */
 	static Throwable fail(ServerCall call, Throwable failure) {
-		if (call.isOneWay()) {
+		if (call.isOneWay() && call.preventStart() == null) {
 			return failOneWay(call, failure);
 		}
 		RpcException mapped = end(call, failure);
@@ -131,9 +132,14 @@ final class ServerFailures {
 				|| AccessFailures.isRejection(failure);
 	}
 
-	/** Report a one-way call that a drain has cut off. */
+	/** Reject or report a one-way call that a drain has cut off. */
 	static void reportCutOff(ServerCall call) {
-		if (!call.hasReachedHandler()) {
+		OneWayAnswer answer = call.preventStart();
+		if (answer != null) {
+			answer.onError(
+					WireErrors.encode(new NotExecutedException(DroppedOneWayCalls.CUT_OFF, null), call.requestId()));
+		}
+		else if (!call.hasReachedHandler()) {
 			reportDropped(call, DroppedOneWayCalls.cutOff());
 		}
 		else {

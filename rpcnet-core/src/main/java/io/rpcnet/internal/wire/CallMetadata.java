@@ -33,8 +33,8 @@ import io.rpcnet.RpcException;
  * or null
  * @param fromRegion whether the call comes from a director of another region, and so must
  * not be sent to a third one
- * @param oneWay whether another region sends a one-way call as a request with a response,
- * which only confirms that the call was passed on
+ * @param oneWay whether the request is a one-way call that is answered when its handler
+ * starts
  * @param repeatable whether the call may be sent to several nodes, although one may have
  * executed it
  * @param onlyToStart whether the remaining time of a one-way call does not limit a
@@ -109,6 +109,37 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 	 */
 	public static String newRequestId() {
 		return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
+	}
+
+	/**
+	 * Return whether a request is marked as {@linkplain #oneWay() one-way}, without
+	 * decoding it.
+	 * @param metadata the composite metadata, which is not changed and may be malformed
+	 */
+	public static boolean isOneWay(ByteBuf metadata) {
+		int end = metadata.writerIndex();
+		int entry = metadata.readerIndex();
+		while (entry < end) {
+			int id = metadata.getByte(entry);
+			int content = entry + 1 + Math.max(0, id + 1) + MetadataEntry.LENGTH_BYTES;
+			int next = (content <= end) ? content + metadata.getUnsignedMedium(content - MetadataEntry.LENGTH_BYTES)
+					: content;
+			if (next <= end && id + 1 == CALL_MIME_TYPE.length() && hasOneWayItem(metadata, content, next)
+					&& CALL_MIME_TYPE.equals(metadata.toString(entry + 1, id + 1, StandardCharsets.US_ASCII))) {
+				return true;
+			}
+			entry = next;
+		}
+		return false;
+	}
+
+	private static boolean hasOneWayItem(ByteBuf header, int from, int to) {
+		for (int item = from; to - item >= 2; item += 2 + header.getUnsignedByte(item + 1)) {
+			if (header.getByte(item) == ONE_WAY_ITEM) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/**

@@ -98,6 +98,13 @@ public record RemoteFailure(Throwable cause, Kind kind, RpcStatus status, String
 		return this.kind == Kind.LOST || (hasStatus(RpcStatus.ABORTED) && this.retryable == null);
 	}
 
+	/** Return whether a node had no room for the call, whose handler has not started. */
+	public boolean isAtCapacity() {
+		boolean unstarted = this.origin == FailureOrigin.REJECTION || this.origin == FailureOrigin.BEFORE_HANDLER;
+		return unstarted && (isWithoutMemory()
+				|| (hasStatus(RpcStatus.RESOURCE_EXHAUSTED) && !Boolean.FALSE.equals(this.retryable)));
+	}
+
 	/** Return whether the call may go to a director that has other workers. */
 	public boolean isNotForwarded() {
 		return hasStatus(RpcStatus.UNAVAILABLE) && !this.forwarded;

@@ -238,21 +238,17 @@ public final class RouteMetadata {
 		/** To a node of the caller's region. */
 		THIS_REGION(new byte[0]),
 
-		/**
-		 * To a node of the caller's region, as a one-way call whose timeout limits only
-		 * its start.
-		 */
-		THIS_REGION_ONLY_TO_START(new byte[] { CallMetadata.ONLY_TO_START_ITEM, 0 }),
+		/** The same, as a one-way call that is answered when its handler starts. */
+		THIS_REGION_ONE_WAY(new byte[] { CallMetadata.ONE_WAY_ITEM, 0 }),
+
+		/** The same, with a timeout that limits only the start of the handler. */
+		THIS_REGION_ONLY_TO_START(new byte[] { CallMetadata.ONE_WAY_ITEM, 0, CallMetadata.ONLY_TO_START_ITEM, 0 }),
 
 		/** To a director of another region. */
 		OTHER_REGION(new byte[] { CallMetadata.REGION_ITEM, 0 }),
 
-		/** To a director of another region, which confirms this one-way call. */
-		OTHER_REGION_ONE_WAY(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0 }),
-
-		/** The same, for a call with the default timeout. */
-		OTHER_REGION_ONLY_TO_START(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0,
-				CallMetadata.ONLY_TO_START_ITEM, 0 });
+		/** The same, as a one-way call. */
+		OTHER_REGION_ONE_WAY(new byte[] { CallMetadata.REGION_ITEM, 0, CallMetadata.ONE_WAY_ITEM, 0 });
 
 		private final byte[] items;
 

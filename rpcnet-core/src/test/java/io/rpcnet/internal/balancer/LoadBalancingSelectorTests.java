@@ -1,7 +1,6 @@
 package io.rpcnet.internal.balancer;
 
 import java.net.ConnectException;
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.AbstractSet;
 import java.util.Collections;
@@ -14,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
-import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -105,32 +103,6 @@ class LoadBalancingSelectorTests {
 		NodeContract unknown = new NodeContract(LoadBalancingSelector.NO_CONTRACT, LoadBalancingSelector.ANY_VERSION);
 		assertThat(new LoadBalancingSelector(unknown, connections, null, List.of()).missing(Map.of()))
 			.isEqualTo("No member of the cluster exports the called contract.");
-	}
-
-	@Test
-	void whenAOneWayCallWaitsForTheCatalogThenTheMessageSaysSo() {
-		MethodAwareSelector oneWay = new MethodAwareSelector(this.picker, "test.Awaited.send", 1, 0, true);
-		assertThat(oneWay.missing(Map.of())).contains("none is connected");
-		this.node.tryEmitValue(new OpenSocket());
-		this.picker.pickOrWait(Map.of(), Set.of(), null).block(SOON);
-		assertThat(oneWay.missing(Map.of())).contains("A node is connected", "listed its methods");
-	}
-
-	@Test
-	void whenTheConnectionEndsWhileAOneWayCallWaitsForTheCatalogThenItTakesTheNextConnection() {
-		OpenSocket first = new SocketWithoutResponses();
-		Iterator<RSocket> sockets = List.<RSocket>of(first, new OpenSocket()).iterator();
-		NodeConnections connections = TestConnections.toNodes(this.membership, (address) -> Mono.just(sockets.next()),
-				() -> loops);
-		LoadBalancingSelector workers = new LoadBalancingSelector(AWAITED, connections, SOON, List.of());
-		connections.add(workers);
-		StepVerifier
-			.create(new MethodAwareSelector(workers, "test.Awaited.send", 1, 0, true).pickOrWait(Map.of(), Set.of(),
-					null))
-			.then(first::dispose)
-			.expectNextMatches(NodeConnection::isUsable)
-			.expectComplete()
-			.verify(SOON);
 	}
 
 	@Test
@@ -269,7 +241,7 @@ class LoadBalancingSelectorTests {
 		return new LoadBalancingSelector(AWAITED, connections, Duration.ofMillis(1), List.of());
 	}
 
-	private static class OpenSocket implements RSocket {
+	private static final class OpenSocket implements RSocket {
 
 		private final Sinks.Empty<Void> closed = Sinks.empty();
 
@@ -289,16 +261,6 @@ class LoadBalancingSelectorTests {
 		@Override
 		public Mono<Void> onClose() {
 			return this.closed.asMono();
-		}
-
-	}
-
-	private static final class SocketWithoutResponses extends OpenSocket {
-
-		@Override
-		public Mono<Payload> requestResponse(Payload request) {
-			request.release();
-			return onClose().then(Mono.error(new ClosedChannelException()));
 		}
 
 	}

@@ -16,7 +16,6 @@ import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.SelectionRules;
 import io.rpcnet.internal.balancer.discovery.NodeDirectory;
 import io.rpcnet.internal.balancer.strategy.Balancing;
-import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.call.NodeMonitor;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsContext;
@@ -99,10 +98,6 @@ public final class TestConnections {
 
 		@Override
 		public void watchResponsiveness(ResponsivenessListener listener) {
-		}
-
-		@Override
-		public void reportUnsent(DroppedOneWayCalls dropped) {
 		}
 
 	}

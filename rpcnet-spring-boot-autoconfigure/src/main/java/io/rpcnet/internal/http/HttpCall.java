@@ -33,7 +33,6 @@ import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.OwnedPayload;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.internal.wire.RouteMetadata.Destination;
-import io.rpcnet.internal.wire.WireErrors;
 
 /**
  * One call over HTTP. It authenticates the caller, finds the method and reads the
@@ -222,8 +221,7 @@ final class HttpCall {
 		}
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
 				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
-					// It fails only before its handler starts
-					.onErrorMap((failure) -> WireErrors.decode(failure, this.responder.requestId(), false))
+					.onErrorMap(decoder)
 					.then(Mono.fromSupplier(() -> HttpReply.empty(HttpStatus.ACCEPTED)))
 				: acceptor.requestResponse(this.head.peer(), this.caller, request.payload(), this.exchange.lentThread())
 					.map(method::result)

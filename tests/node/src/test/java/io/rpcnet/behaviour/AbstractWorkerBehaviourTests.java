@@ -1,6 +1,8 @@
 package io.rpcnet.behaviour;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -17,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,9 +59,12 @@ public abstract class AbstractWorkerBehaviourTests {
 
 	private static final Duration SLOW_ROUND_TRIP = Duration.ofMillis(400);
 
+	private final Topology topology;
+
 	private final TestCluster cluster;
 
 	public AbstractWorkerBehaviourTests(Topology topology) {
+		this.topology = topology;
 		this.cluster = new TestCluster(topology, TestNodes.WorkerApplication.class);
 		// Tests wait until a new worker gets calls
 		this.cluster.properties("rpcnet.client.load-balancing.slow-start=0");
@@ -87,6 +93,26 @@ public abstract class AbstractWorkerBehaviourTests {
 	@Test
 	void whenWorkerIsDrainedThenItStaysListedAndCanResume() throws IOException {
 		assertDrainAndResumeLoseNoCall(this.cluster.startWorker());
+	}
+
+	@Test
+	@Tag("slow")
+	void burstOfOneWayCallsRunsOnceDuringARollingRestartWithASmallHeap(@TempDir Path directory) throws Exception {
+		assumeTags();
+		Path log = directory.resolve("log");
+		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-Xmx192m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp",
+				System.getProperty("java.class.path"), OneWayBurst.class.getName(), this.topology.getClass().getName())
+			.redirectErrorStream(true)
+			.redirectOutput(log.toFile())
+			.start();
+		try {
+			assertThat(process.waitFor()).as(Files.readString(log)).isZero();
+			assertThat(log).content().doesNotContain("Dropped a one-way call");
+		}
+		finally {
+			process.destroyForcibly();
+		}
 	}
 
 	@Test

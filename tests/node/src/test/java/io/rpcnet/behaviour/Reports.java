@@ -4,6 +4,7 @@ import org.springframework.beans.factory.annotation.Value;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 
 /**
@@ -14,6 +15,9 @@ public interface Reports {
 
 	/** Block a thread until the {@link Ledger} releases the call. */
 	Mono<String> create(String id);
+
+	@RpcMethod(oneway = true)
+	void submit(String id, byte[] attachment);
 
 	/** Respond at once with the name of the worker, on a handler thread. */
 	@RpcContract(name = "behaviour.Neighbour")
@@ -28,6 +32,9 @@ public interface Reports {
 	interface Blocking {
 
 		String create(String id);
+
+		@RpcMethod(oneway = true)
+		void submit(String id, byte[] attachment);
 
 	}
 
@@ -48,6 +55,11 @@ public interface Reports {
 			this.ledger.started(id, this.worker);
 			this.ledger.whenReleased(id).block();
 			return this.worker;
+		}
+
+		@Override
+		public void submit(String id, byte[] attachment) {
+			create(id);
 		}
 
 	}

@@ -2,16 +2,13 @@ package io.rpcnet.internal.balancer.node;
 
 import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 
 import io.rpcnet.RpcStatus;
@@ -30,9 +27,6 @@ public final class KnownMethods {
 
 	private static final Logger logger = LoggerFactory.getLogger(KnownMethods.class);
 
-	/** How long calls wait for a node to list its methods. */
-	public static final Duration MAX_WAIT = Duration.ofSeconds(5);
-
 	/** A node that rejects more methods is asked for those that it has. */
 	private static final int MANY = 16;
 
@@ -45,13 +39,9 @@ public final class KnownMethods {
 
 	private final AtomicBoolean requested = new AtomicBoolean();
 
-	private final CompletableFuture<Void> settled = new CompletableFuture<>();
-
 	private final Set<Rejection> rejected = ConcurrentHashMap.newKeySet();
 
 	private volatile @Nullable Set<NodeMethod> listed;
-
-	private volatile boolean unsure = true;
 
 	/**
 	 * Create the knowledge of a new connection.
@@ -70,11 +60,6 @@ public final class KnownMethods {
 				|| this.rejected.contains(new Rejection(method, signature));
 	}
 
-	/** Return whether the node may still list which methods it has. */
-	public boolean isUnsure() {
-		return this.unsure;
-	}
-
 	/** Record that the node has rejected a call because it does not have the method. */
 	public void reject(NodeMethod method, long signature) {
 		if (this.rejected.size() < MAX_REJECTED && this.rejected.add(new Rejection(method, signature))) {
@@ -85,20 +70,15 @@ public final class KnownMethods {
 		}
 	}
 
-	/**
-	 * Ask the node for its methods, once.
-	 * @return completes when it has listed them, or is not expected to any more
-	 */
-	public Mono<Void> ask() {
+	/** Ask the node for its methods, once. */
+	public void ask() {
 		if (this.requested.compareAndSet(false, true)) {
 			NodeCatalog.request(this.node)
 				.retryWhen(Retry.backoff(10, Duration.ofSeconds(1))
 					.scheduler(RpcScheduler.TIMERS.get())
 					.filter(KnownMethods::isBusy))
 				.subscribe(this::learn, this::giveUp);
-			RpcScheduler.TIMERS.get().schedule(this::settle, MAX_WAIT.toMillis(), TimeUnit.MILLISECONDS);
 		}
-		return Mono.fromFuture(this.settled, true);
 	}
 
 	private static boolean isBusy(Throwable failure) {
@@ -107,18 +87,11 @@ public final class KnownMethods {
 
 	private void learn(Set<NodeMethod> methods) {
 		this.listed = methods;
-		settle();
+		this.changed.run();
 	}
 
 	private void giveUp(Throwable failure) {
 		logger.debug("Cannot get the list of methods from a node: {}", Printable.text(failure));
-		settle();
-	}
-
-	private void settle() {
-		this.unsure = false;
-		this.changed.run();
-		this.settled.complete(null);
 	}
 
 	// A director's callers may mean different interfaces by one route

@@ -31,8 +31,6 @@ public final class MethodLatency {
 
 	private static final double MAX_SURPRISE = Math.log(MAX_RATIO);
 
-	private final boolean responding;
-
 	/** The natural logarithm of the time that a response takes on a node like others. */
 	private double usual;
 
@@ -40,15 +38,6 @@ public final class MethodLatency {
 	private double mean;
 
 	private int responses;
-
-	/**
-	 * Create the latency of a method.
-	 * @param responding whether the method has responses; without them, success reveals
-	 * nothing about a node
-	 */
-	public MethodLatency(boolean responding) {
-		this.responding = responding;
-	}
 
 	/**
 	 * Record the response to a call, the first item of a stream, or the end of a call
@@ -64,9 +53,7 @@ public final class MethodLatency {
 			return;
 		}
 		if (failure == null) {
-			if (this.responding) {
-				responded(node.load(), nanos, now);
-			}
+			responded(node.load(), nanos, now);
 		}
 		else if (!FAILURES.contains(failure)) {
 			endedWithoutResponse(node.load(), nanos, now);

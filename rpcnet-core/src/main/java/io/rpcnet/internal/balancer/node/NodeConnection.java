@@ -52,9 +52,6 @@ public final class NodeConnection {
 	 */
 	private static final Duration LONGEST_ATTEMPT = Duration.ofSeconds(20);
 
-	/** How long a new client looks for a director with attached workers. */
-	public static final Duration SETTLING = Duration.ofSeconds(2);
-
 	/**
 	 * How long a node that is not ready yields to nodes that are connected to with it.
 	 */
@@ -202,11 +199,6 @@ public final class NodeConnection {
 		return current != null && current.lacksToken();
 	}
 
-	/** Return whether the connection was opened less than {@link #SETTLING} ago. */
-	public boolean isNew() {
-		return System.nanoTime() - this.openedAt < SETTLING.toNanos();
-	}
-
 	public NodeReadiness readiness() {
 		return this.readiness;
 	}
@@ -299,9 +291,7 @@ public final class NodeConnection {
 			opened.notices().expiring().subscribe(null, null, () -> expires(opened));
 			identify(opened).subscribe((director) -> identified(opened, director));
 			followReadiness(opened);
-			if (this.directors != null) {
-				schedule(this.listener::changed, SETTLING);
-			}
+
 		}
 	}
 
@@ -636,8 +626,7 @@ public final class NodeConnection {
 
 		/**
 		 * The known methods of the node have changed, its first connection has failed, or
-		 * the connection is no longer {@link #isNew() new} or {@link #isYielding()
-		 * yielding}.
+		 * the connection is no longer {@link #isYielding() yielding}.
 		 */
 		default void changed() {
 		}

@@ -9,16 +9,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Counts the calls of an application that have at most one result, until the code that
  * waits for that result has run. Thread-safe.
  */
 public final class PendingCalls {
-
-	private static final Logger logger = LoggerFactory.getLogger(PendingCalls.class);
 
 	private final Map<String, Counter> routes = new ConcurrentHashMap<>();
 
@@ -31,23 +27,19 @@ public final class PendingCalls {
 	}
 
 	/**
-	 * Block until no call is pending, and log those that still are at the deadline.
+	 * Block until no call is pending.
 	 * @param deadline in nanoseconds of {@code System.nanoTime()}
+	 * @return the number of calls that are pending at the deadline, by route
 	 */
-	public void await(long deadline) {
+	public Map<String, Long> await(long deadline) {
 		CountDownLatch latch = new CountDownLatch(1);
 		this.idle = latch;
 		try {
-			if (!isIdle() && !latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-				logger
-					.warn("The shutdown cuts off outgoing calls or their stages, because some are still in flight after "
-							+ "'rpcnet.lifecycle.drain-timeout': {}. If the application keeps making calls, stop that in "
-							+ "Lifecycle.stop() or for a ContextClosedEvent, because destroy methods run later",
-							byRoute());
-			}
+			return (isIdle() || latch.await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) ? Map.of() : byRoute();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
+			return byRoute();
 		}
 		finally {
 			this.idle = null;

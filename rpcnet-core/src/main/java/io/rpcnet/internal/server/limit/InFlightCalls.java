@@ -31,6 +31,8 @@ public final class InFlightCalls {
 
 	private volatile boolean rejecting;
 
+	private volatile boolean rejectingOneWay;
+
 	private volatile @Nullable String refusal;
 
 	/**
@@ -84,12 +86,16 @@ public final class InFlightCalls {
 	}
 
 	/**
-	 * Reject new calls. Built-in services still respond, and fire-and-forget requests are
-	 * still handled, because their callers would not learn of a rejection. In-flight
-	 * calls continue.
+	 * Reject new calls. Built-in services still respond, and one-way calls still run,
+	 * because their callers have moved on. In-flight calls continue.
 	 */
 	public void rejectNew() {
 		this.rejecting = true;
+	}
+
+	/** Also reject the one-way calls that get an answer, because the drain is ending. */
+	public void rejectOneWay() {
+		this.rejectingOneWay = true;
 	}
 
 	/**
@@ -97,6 +103,7 @@ public final class InFlightCalls {
 	 */
 	public void acceptNew() {
 		this.rejecting = false;
+		this.rejectingOneWay = false;
 		this.draining = false;
 	}
 
@@ -108,8 +115,13 @@ public final class InFlightCalls {
 		return this.draining;
 	}
 
-	boolean isRejecting() {
-		return this.rejecting;
+	/**
+	 * Return whether a new call is rejected.
+	 * @param returned whether it is a one-way call of a typed client, whose method has
+	 * returned
+	 */
+	boolean isRejecting(boolean returned) {
+		return returned ? this.rejectingOneWay : this.rejecting;
 	}
 
 	/**

@@ -65,17 +65,24 @@ public final class RequestLimits {
 
 	/** Create the limits of a new connection. */
 	public Connection connect(boolean followsReadiness) {
-		return new Connection(new Slots(this.maxPerConnection), this.concurrent, this.open, followsReadiness);
+		return new Connection(new Slots(this.maxPerConnection), new Slots(this.maxPerConnection), this.concurrent,
+				this.open, followsReadiness);
 	}
 
 	/**
 	 * The limits of one connection.
 	 *
 	 * @param own the slots of the connection
+	 * @param oneWay as many slots again, so that one-way calls take no room from others
 	 * @param shared the slots of all connections
 	 * @param followsReadiness whether the client has asked for readiness notices
 	 */
-	public record Connection(Slots own, Slots shared, InFlightCalls open, boolean followsReadiness) {
+	public record Connection(Slots own, Slots oneWay, Slots shared, InFlightCalls open, boolean followsReadiness) {
+
+		/** Return these limits as a one-way call sees them. */
+		public Connection ofOneWayCall() {
+			return new Connection(this.oneWay, this.oneWay, this.shared, this.open, this.followsReadiness);
+		}
 
 		/**
 		 * Wrap the responder of the connection, so that it gets only requests within the

@@ -8,9 +8,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
-import io.rsocket.Payload;
-import io.rsocket.RSocket;
-import io.rsocket.util.DefaultPayload;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +19,6 @@ import io.rpcnet.client.FixedMembership;
 import io.rpcnet.cluster.NodeContract;
 import io.rpcnet.internal.balancer.JoiningMembership;
 import io.rpcnet.internal.balancer.LoadBalancingSelector;
-import io.rpcnet.internal.balancer.MethodAwareSelector;
 import io.rpcnet.internal.balancer.NodeConnections;
 import io.rpcnet.internal.balancer.node.NodeConnection;
 import io.rpcnet.internal.balancer.node.NodeLoad;
@@ -46,18 +42,7 @@ class RankedNodesTests {
 
 	private final EventLoops loops = new EventLoops("test-client", 1);
 
-	/** Lists its methods when the test lets it. */
-	private final Sinks.Empty<Void> catalog = Sinks.empty();
-
-	private final TestListener ready = TestListener.of(new RSocket() {
-
-		@Override
-		public Mono<Payload> requestResponse(Payload request) {
-			request.release();
-			return RankedNodesTests.this.catalog.asMono().thenReturn(DefaultPayload.create("{}"));
-		}
-
-	});
+	private final TestListener ready = new TestListener(null);
 
 	private final TestListener cold = new TestListener(null);
 
@@ -136,27 +121,6 @@ class RankedNodesTests {
 		connectToTheReadyNode();
 		assertThat(IntStream.range(0, 50).mapToObj((key) -> this.selector.pick(Map.of(), Set.of(), "key-" + key)))
 			.containsOnly(node("ready"), node("cold"));
-	}
-
-	@Test
-	void oneWayCallWaitsUntilTheReadyNodeHasListedItsMethods() {
-		connectToTheReadyNode();
-		node("cold").methods().ask().block(SOON);
-		MethodAwareSelector oneWay = new MethodAwareSelector(this.selector, "test.Prices.update", 1, 0, true);
-		assertThat(oneWay.pick(Map.of(), Set.of(), null)).isNotSameAs(node("cold"));
-		CompletableFuture<NodeConnection> chosen = oneWay.pickOrWait(Map.of(), Set.of(), null).toFuture();
-		this.catalog.tryEmitEmpty();
-		assertThat(chosen).succeedsWithin(SOON).isSameAs(node("ready"));
-	}
-
-	@Test
-	void oneWayCallThatMayNotWaitTakesTheColdNode() {
-		this.joined.complete(null);
-		LoadBalancingSelector impatient = new LoadBalancingSelector(CONTRACT, this.connections, Duration.ZERO,
-				List.of());
-		this.connections.add(impatient);
-		MethodAwareSelector oneWay = new MethodAwareSelector(impatient, "test.Prices.update", 1, 0, true);
-		assertThat(oneWay.pickOrWait(Map.of(), Set.of(), null).block(SOON)).isSameAs(node("cold"));
 	}
 
 	@Test

@@ -35,7 +35,7 @@ final class SimulatedNodes {
 
 	private final PriorityQueue<Call> calls = new PriorityQueue<>(Comparator.comparingLong(Call::end));
 
-	private final List<Method> methods = new ArrayList<>(List.of(new Method(new MethodLatency(true), 1)));
+	private final List<Method> methods = new ArrayList<>(List.of(new Method(new MethodLatency(), 1)));
 
 	private final Balancing balancing;
 
@@ -75,7 +75,7 @@ final class SimulatedNodes {
 
 	/** Let some of the calls be of another method, which takes longer on all nodes. */
 	void addMethod(double times) {
-		this.methods.add(new Method(new MethodLatency(true), times));
+		this.methods.add(new Method(new MethodLatency(), times));
 	}
 
 	/**

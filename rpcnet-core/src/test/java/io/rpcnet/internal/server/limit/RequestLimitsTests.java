@@ -33,6 +33,7 @@ import reactor.test.StepVerifier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.wire.WireErrors;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -51,16 +52,25 @@ class RequestLimitsTests {
 
 	@Test
 	void whenConnectionHasTooManyThenOneMoreIsRejectedUntilOneEnds() {
-		RSocket connection = new RequestLimits(4, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
+		RSocket connection = new RequestLimits(3, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		Disposable stream = connection.requestStream(request("a.B.c")).subscribe();
 		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
-		connection.fireAndForget(request("a.B.c")).subscribe();
+		Flux.range(0, 3).flatMap((call) -> connection.fireAndForget(request("a.B.c"))).subscribe();
 		assertFull(connection, "'rpcnet.server.max-requests-per-connection'");
 		stream.dispose();
 		connection.requestStream(request("a.B.c")).subscribe();
 		assertRefused(connection.requestStream(request("a.B.c")));
-		assertThat(this.pending.opened).hasValue(5);
+		assertThat(this.pending.opened).hasValue(7);
+	}
+
+	@Test
+	void oneWayCallsLeaveTheSlotsOfOtherCallsFree() {
+		RSocket connection = new RequestLimits(1, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
+		OneWayAnswer.to(connection.fireAndForget(request("a.B.c"))).subscribe();
+		assertRefused(OneWayAnswer.to(connection.fireAndForget(request("a.B.c"))));
+		connection.requestResponse(request("a.B.c")).subscribe();
+		assertThat(this.pending.opened).hasValue(2);
 	}
 
 	private void assertFull(RSocket connection, String message) {

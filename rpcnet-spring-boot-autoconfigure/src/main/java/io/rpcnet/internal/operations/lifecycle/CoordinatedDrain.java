@@ -247,9 +247,15 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		private void look() {
 			boolean streamsLate = isLate(CoordinatedDrain.this.times.streamDrainTimeout());
 			boolean requestsLate = isLate(CoordinatedDrain.this.times.drainTimeout());
-			if (!isCurrent()) {
-				return;
+			synchronized (CoordinatedDrain.this) {
+				if (!isCurrent()) {
+					return;
+				}
+				if (requestsLate || CoordinatedDrain.this.node.isIdle()) {
+					CoordinatedDrain.this.node.calls().rejectOneWay();
+				}
 			}
+			// Read again, because a one-way call may have arrived just before that
 			boolean idle = CoordinatedDrain.this.node.isIdle();
 			if (!idle && streamsLate) {
 				this.streams += CoordinatedDrain.this.node.calls().cutStreams(cut(LimitException.STREAM_DRAIN));

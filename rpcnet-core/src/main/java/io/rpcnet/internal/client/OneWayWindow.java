@@ -1,0 +1,110 @@
+package io.rpcnet.internal.client;
+
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.client.result.PendingCalls;
+import io.rpcnet.internal.thread.RpcScheduler;
+
+/**
+ * The unanswered calls of one one-way method. Their number and their bytes are bounded.
+ * Further calls wait in order of arrival, which slows down a sender that is faster than
+ * the handlers. Thread-safe.
+ */
+public final class OneWayWindow {
+
+	/** A tenth of the requests that a connection may have by default. */
+	static final int MAX_CALLS = 1000;
+
+	/** A call also retains its arguments, which take at least as much again. */
+	static final long MAX_BYTES = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 32);
+
+	private final DroppedOneWayCalls dropped;
+
+	private final PendingCalls.Counter pending;
+
+	private final Set<OneWayCall> waiting = new LinkedHashSet<>();
+
+	private int calls;
+
+	private long bytes;
+
+	/**
+	 * Create an empty window.
+	 * @param dropped reports the calls that fail after their method has returned
+	 * @param pending counts the calls for a shutdown
+	 */
+	public OneWayWindow(DroppedOneWayCalls dropped, PendingCalls.Counter pending) {
+		this.dropped = dropped;
+		this.pending = pending;
+	}
+
+	DroppedOneWayCalls dropped() {
+		return this.dropped;
+	}
+
+	PendingCalls.Counter pending() {
+		return this.pending;
+	}
+
+	/** Add a call. Return false if it must wait for {@link OneWayCall#send()}. */
+	synchronized boolean enter(OneWayCall call) {
+		boolean entered = this.waiting.isEmpty() && tryTake(call);
+		if (!entered) {
+			this.waiting.add(call);
+		}
+		return entered;
+	}
+
+	// A call that is larger than the window is sent alone
+	private boolean tryTake(OneWayCall call) {
+		boolean fits = this.calls == 0 || (this.calls < MAX_CALLS && this.bytes + call.size() <= MAX_BYTES);
+		if (fits) {
+			this.calls++;
+			this.bytes += call.size();
+		}
+		return fits;
+	}
+
+	/** Remove a call that has ended, once. Return whether it was still waiting. */
+	boolean leave(OneWayCall call) {
+		boolean waited;
+		List<OneWayCall> admitted = new ArrayList<>();
+		synchronized (this) {
+			waited = this.waiting.remove(call);
+			if (!waited) {
+				this.calls--;
+				this.bytes -= call.size();
+			}
+			for (Iterator<OneWayCall> others = this.waiting.iterator(); others.hasNext();) {
+				OneWayCall next = others.next();
+				if (!tryTake(next)) {
+					break;
+				}
+				others.remove();
+				admitted.add(next);
+			}
+		}
+		// In separate tasks, because a call that fails at once admits the next one
+		admitted.forEach((next) -> RpcScheduler.CALLS.get().schedule(next::send));
+		return waited;
+	}
+
+	/**
+	 * Fail the waiting calls, because those in the window find no node. Like other calls,
+	 * they then fail early and with the cause.
+	 */
+	void failWaiting(RpcException noNode) {
+		List<OneWayCall> failed;
+		synchronized (this) {
+			failed = List.copyOf(this.waiting);
+		}
+		failed.forEach((call) -> RpcScheduler.CALLS.get().schedule(() -> call.failUnsent(noNode)));
+	}
+
+}
