@@ -169,7 +169,7 @@ public final class Chaos extends Tool {
 			System.out.printf("%nlag of the load, p99: %.1f ms%n", result.lagP99Micros() / 1000);
 		});
 		disturbances.join();
-		print(load, Executions.count(cluster.directory()));
+		print(calls, load, Executions.count(cluster.directory()));
 	}
 
 	private void disturb(LocalCluster cluster, List<String> disturbed, ChaosCalls calls, ChaosLoad load) {
@@ -198,15 +198,16 @@ public final class Chaos extends Tool {
 		this.over = true;
 	}
 
-	private void print(ChaosLoad load, Map<Integer, Integer> executions) {
+	private void print(ChaosCalls calls, ChaosLoad load, Map<Integer, Integer> executions) {
 		List<Integer> others = executions.entrySet()
 			.stream()
-			.filter((call) -> !ChaosCalls.isIdempotent(call.getKey()))
+			.filter((call) -> !ChaosCalls.isOneWay(call.getKey()) && !ChaosCalls.isIdempotent(call.getKey()))
 			.map(Map.Entry::getValue)
 			.toList();
 		ChaosReport report = load.report(others.size(), others.stream().filter((times) -> times > 1).count());
-		List<ChaosReport.Promise> promises = report.promises(
-				(this.balancer != null) ? Set.of("ABORTED") : Set.of("ABORTED", "DEADLINE_EXCEEDED", "UNAVAILABLE"));
+		List<ChaosReport.Promise> promises = new ArrayList<>(report.promises(
+				(this.balancer != null) ? Set.of("ABORTED") : Set.of("ABORTED", "DEADLINE_EXCEEDED", "UNAVAILABLE")));
+		promises.add(calls.oneWayPromise(executions));
 		this.root.put("calls", report);
 		this.root.put("promises", promises);
 		System.out.printf("%n%s%n", report.table());

@@ -3,6 +3,9 @@ package io.rpcnet.benchmarks.chaos;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
@@ -31,6 +34,12 @@ final class ChaosCalls extends ClusterCalls {
 
 	private static final int SLOW_MILLIS = 200;
 
+	private static final int ONE_WAY_EVERY = 7;
+
+	private final ChaosWork.OfWorker workers;
+
+	private final Set<Integer> returned = ConcurrentHashMap.newKeySet();
+
 	private final List<ChaosWork> targets;
 
 	private final AtomicInteger ids = new AtomicInteger();
@@ -48,7 +57,8 @@ final class ChaosCalls extends ClusterCalls {
 		super(Application.class, cluster, settings);
 		if (directors == null) {
 			this.outside = null;
-			this.targets = List.of(client(ChaosWork.OfWorker.class), client(ChaosWork.OfDirector.class));
+			this.workers = client(ChaosWork.OfWorker.class);
+			this.targets = List.of(this.workers, client(ChaosWork.OfDirector.class));
 			return;
 		}
 		List<String> all = new ArrayList<>(settings);
@@ -57,7 +67,8 @@ final class ChaosCalls extends ClusterCalls {
 				"--rpcnet.client.directors=" + directors));
 		this.outside = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.run(all.toArray(String[]::new));
-		this.targets = List.of(this.outside.getBean(ChaosWork.OfWorker.class));
+		this.workers = this.outside.getBean(ChaosWork.OfWorker.class);
+		this.targets = List.of(this.workers);
 	}
 
 	@Override
@@ -86,6 +97,29 @@ final class ChaosCalls extends ClusterCalls {
 		int millis = (id % SLOW == 0) ? SLOW_MILLIS : 0;
 		Mono<Integer> answer = isIdempotent(id) ? target.idempotent(id, millis) : target.other(id, millis);
 		answer.subscribe(completion::succeeded, completion::failed);
+		if (id % ONE_WAY_EVERY == 0) {
+			this.workers.oneWay(~id, millis).subscribe(null, (unsent) -> {
+			}, () -> this.returned.add(~id));
+		}
+	}
+
+	/** Return whether an id is that of a one-way call, which accompanies another call. */
+	static boolean isOneWay(int id) {
+		return id < 0;
+	}
+
+	/**
+	 * Check the one-way calls.
+	 * @param executions how often each call was executed
+	 */
+	ChaosReport.Promise oneWayPromise(Map<Integer, Integer> executions) {
+		long missing = this.returned.stream().filter((id) -> !executions.containsKey(id)).count();
+		long repeated = this.returned.stream().filter((id) -> executions.getOrDefault(id, 0) > 1).count();
+		long reported = (this.outside != null) ? droppedOneWayCalls(this.outside) : droppedOneWayCalls();
+		return new ChaosReport.Promise("each one-way call is executed once, or reported",
+				!this.returned.isEmpty() && repeated == 0 && missing <= reported,
+				"of %d, %d ran twice, %d never ran, and %d were reported".formatted(this.returned.size(), repeated,
+						missing, reported));
 	}
 
 	/**

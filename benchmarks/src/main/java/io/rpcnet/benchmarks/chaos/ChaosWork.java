@@ -22,6 +22,9 @@ interface ChaosWork {
 	@RpcContract(name = "chaos.Worker")
 	interface OfWorker extends ChaosWork {
 
+		@RpcMethod(oneway = true)
+		Mono<Void> oneWay(int id, int millis);
+
 	}
 
 	/**

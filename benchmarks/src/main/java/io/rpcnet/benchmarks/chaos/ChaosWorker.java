@@ -52,6 +52,11 @@ public class ChaosWorker {
 			return execute(id, millis);
 		}
 
+		@Override
+		public Mono<Void> oneWay(int id, int millis) {
+			return execute(id, millis).then();
+		}
+
 		private Mono<Integer> execute(int id, int millis) {
 			this.executions.add(id);
 			Mono<Integer> answer = Mono.just(id);

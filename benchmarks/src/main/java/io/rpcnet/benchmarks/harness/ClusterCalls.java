@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.micrometer.core.instrument.Counter;
+import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -69,6 +71,22 @@ public abstract class ClusterCalls implements AutoCloseable {
 	 */
 	protected final List<Node> members() {
 		return this.context.getBean(NodeRegistry.class).all();
+	}
+
+	/**
+	 * Return how many one-way calls of this client have failed after they had returned.
+	 */
+	public long droppedOneWayCalls() {
+		return droppedOneWayCalls(this.context);
+	}
+
+	protected static long droppedOneWayCalls(ConfigurableApplicationContext client) {
+		return (long) client.getBean(MeterRegistry.class)
+			.find("rpc.oneway.dropped")
+			.counters()
+			.stream()
+			.mapToDouble(Counter::count)
+			.sum();
 	}
 
 	public static void await(BooleanSupplier condition, Duration maxWait, String what) throws InterruptedException {

@@ -13,6 +13,7 @@ import reactor.core.publisher.Mono;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcClientFactory;
 
 /**
  * Calls the samples as a team of its own would, with its own view of their contracts.
@@ -28,11 +29,14 @@ public final class SampleCalls extends ClusterCalls {
 
 	private final WordCount words;
 
+	private final OneWayWordCount oneWay;
+
 	private final Analyzer analyzer;
 
 	public SampleCalls(LocalCluster cluster, List<String> tls) {
 		super(Application.class, cluster, tls);
 		this.words = client(WordCount.class);
+		this.oneWay = client(RpcClientFactory.class).create(OneWayWordCount.class);
 		this.analyzer = client(Analyzer.class);
 	}
 
@@ -42,6 +46,11 @@ public final class SampleCalls extends ClusterCalls {
 	 */
 	public void count(Completion completion) {
 		this.words.count(WORDS).subscribe(completion::succeeded, completion::failed);
+	}
+
+	/** Make a one-way call to a worker. */
+	public void countOneWay(Completion completion) {
+		this.oneWay.count(WORDS).thenReturn(true).subscribe(completion::succeeded, completion::failed);
 	}
 
 	/**
@@ -71,6 +80,14 @@ public final class SampleCalls extends ClusterCalls {
 		record Counts(String worker, List<String> words, List<Integer> counts) {
 
 		}
+
+	}
+
+	@RpcContract(name = "text.WordCount")
+	interface OneWayWordCount {
+
+		@RpcMethod(oneway = true)
+		Mono<Void> count(byte[] chunk);
 
 	}
 

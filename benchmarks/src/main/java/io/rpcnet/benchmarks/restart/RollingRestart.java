@@ -125,7 +125,7 @@ public final class RollingRestart extends Tool {
 		OpenLoop.Result result = new OpenLoop((completion) -> call(calls, completion)).run(this.perSecond,
 				this.duration, DEADLINE, this::outcome);
 		restarts.join();
-		print(result);
+		print(result, calls.droppedOneWayCalls());
 	}
 
 	private void call(SampleCalls calls, Completion completion) {
@@ -138,6 +138,10 @@ public final class RollingRestart extends Tool {
 		Completion observed = new Observed(completion);
 		if (current % TO_DIRECTOR == 0) {
 			calls.workers(observed);
+		}
+		else if (current % TO_DIRECTOR == 1) {
+			// Its return is no answer
+			calls.countOneWay(completion);
 		}
 		else {
 			calls.count(observed);
@@ -183,17 +187,19 @@ public final class RollingRestart extends Tool {
 		return restart;
 	}
 
-	private void print(OpenLoop.Result result) {
+	private void print(OpenLoop.Result result, long dropped) {
+		this.root.put("droppedOneWayCalls", dropped);
 		this.root.put("calls", result);
 		this.root.put("streams", this.streams.get());
 		this.root.put("failedStreams", this.failedStreams.get());
 		this.root.put("longestStallMillis", this.longestStall.get() / 1e6);
 		this.root.put("slowestMillis", this.slowest.get() / 1e6);
-		long failed = result.failed() + this.failedStreams.get();
+		long failed = result.failed() + this.failedStreams.get() + dropped;
 		System.out.printf("%n%-28s%d at %.0f/s, %d failed%n", "calls", result.begun(), result.offered(),
 				result.failed());
 		System.out.printf("%-28s%d, %d failed%n", "streams, warm-up included", this.streams.get(),
 				this.failedStreams.get());
+		System.out.printf("%-28s%d%n", "one-way calls dropped", dropped);
 		System.out.printf("%-28s%.0f ms%n", "longest without an answer", this.longestStall.get() / 1e6);
 		System.out.printf("%-28s%.1f / %.0f / %.0f / %.0f ms%n", "p50 / p99 / p99.9 / slowest",
 				result.p50Micros() / 1000, result.p99Micros() / 1000, result.p999Micros() / 1000,

@@ -14,14 +14,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Business errors, baggage, the limits of a method and the peer identities of a contract,
- * with a node of the last release in each position.
+ * Business errors, baggage, one-way calls, the limits of a method and the peer identities
+ * of a contract, with a node of the last release in each position.
  */
 @Tag("released")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedTeamsIT {
 
-	private static final String OUTCOME = ": 2 left, acme, rpcnet/resource_exhausted";
+	private static final String OUTCOME = ": 2 left, acme, rpcnet/resource_exhausted, 50 notes";
 
 	private final TeamCluster cluster = new TeamCluster();
 

@@ -1,7 +1,10 @@
 package io.rpcnet.deploy.released;
 
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
@@ -20,6 +23,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcError;
 import io.rpcnet.RpcException;
+import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.client.ImportRpcClients;
 import io.rpcnet.observability.RpcServerObservationContext;
@@ -28,6 +32,8 @@ import io.rpcnet.observability.RpcServerObservationContext;
  * A worker, a director or a caller that runs with the current or the released library.
  */
 public final class TeamProgram {
+
+	private static final int NOTES = 50;
 
 	private TeamProgram() {
 	}
@@ -56,8 +62,12 @@ public final class TeamProgram {
 	private static void call(Stock stock, String name) {
 		RpcContext worker = RpcContext.ofTags(Map.of("name", name));
 		Mono<String> second = stock.watch(worker).flatMap((first) -> stock.watch(worker).next()).next();
-		System.out.printf("%s: %s, %s, %s%n", name, outcome(stock.take(worker)), outcome(stock.tenant(worker)),
-				outcome(second));
+		String id = UUID.randomUUID().toString();
+		Mono<String> oneWay = Flux.range(0, NOTES)
+			.flatMap((call) -> stock.note(worker, id))
+			.then(stock.notes(worker, id));
+		System.out.printf("%s: %s, %s, %s, %s%n", name, outcome(stock.take(worker)), outcome(stock.tenant(worker)),
+				outcome(second), outcome(oneWay));
 	}
 
 	private static String outcome(Mono<String> call) {
@@ -90,6 +100,12 @@ public final class TeamProgram {
 
 		Flux<String> watch(RpcContext context);
 
+		@RpcMethod(oneway = true)
+		Mono<Void> note(RpcContext context, String id);
+
+		/** Wait until the handlers of all one-way calls have ended, and count them. */
+		Mono<String> notes(RpcContext context, String id);
+
 	}
 
 	@RpcContract(name = "team.Payouts")
@@ -101,6 +117,23 @@ public final class TeamProgram {
 
 	@RpcService
 	static class TeamService implements Stock, Payouts {
+
+		private final Map<String, Integer> notes = new ConcurrentHashMap<>();
+
+		@Override
+		public Mono<Void> note(RpcContext context, String id) {
+			// A cancellation would show
+			return Mono.delay(Duration.ofMillis(100)).doOnNext((tick) -> this.notes.merge(id, 1, Integer::sum)).then();
+		}
+
+		@Override
+		public Mono<String> notes(RpcContext context, String id) {
+			return Flux.interval(Duration.ofMillis(200))
+				.map((tick) -> this.notes.getOrDefault(id, 0))
+				.filter((count) -> count >= NOTES)
+				.next()
+				.map((count) -> count + " notes");
+		}
 
 		@Override
 		public Mono<String> take(RpcContext context) {
