@@ -63,8 +63,9 @@ public @interface RpcMethod {
 	 * <ul>
 	 * <li>{@code client}: the call failed after its method had returned. It was
 	 * unauthorized, unreadable, too large or over a quota, no node has the method, or its
-	 * own deadline passed. With the status {@code ABORTED}, the connection was lost, and
-	 * the handler may still run.</li>
+	 * own deadline passed. A call that finds no node within its timeout is also dropped,
+	 * but only to make way for a waiting call with other tags. With the status
+	 * {@code ABORTED}, the connection was lost, and the handler may still run.</li>
 	 * <li>{@code forward}: a director could not pass on a call whose sender waits for no
 	 * answer, such as RSocket's REQUEST_FNF.</li>
 	 * <li>{@code server}: such a call was rejected or cut off by a drain, or Bean

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.client;
 
+import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,6 +13,7 @@ import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.PassingOperator;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.client.result.PendingSubscriber;
@@ -69,6 +72,10 @@ final class OneWayCall extends ClientCallMono {
 		return this.size;
 	}
 
+	Map<String, String> tags() {
+		return this.call.tags();
+	}
+
 	/** Return whether the method has returned normally, so that the call must arrive. */
 	boolean hasReturned() {
 		return this.window != null && this.state.get() == State.SENT;
@@ -121,9 +128,13 @@ final class OneWayCall extends ClientCallMono {
 		return this.state.compareAndExchange(State.UNSENT, State.WITHDRAWN) != State.SENT;
 	}
 
-	/** Record that a call whose method has returned finds no node for now. */
-	void lacksNode(RpcException failure) {
-		Objects.requireNonNull(this.window).failWaiting(failure);
+	/**
+	 * Decide whether a call whose method has returned keeps waiting for a node. After its
+	 * timeout, it makes way for calls with other tags, because its node may never return.
+	 */
+	boolean mayAwaitNode(RpcException failure) {
+		boolean othersWait = Objects.requireNonNull(this.window).failWaiting(tags(), failure);
+		return !othersWait || !Duration.ZERO.equals(this.call.deadline().remaining());
 	}
 
 	/** Fail the call with the cause of another call's failure, unless it was sent. */
@@ -138,8 +149,9 @@ final class OneWayCall extends ClientCallMono {
 		if (tryWithdraw()) {
 			return true;
 		}
-		if (this.window == null && this.call.deadline().onlyToStart()) {
-			// The node does not know this deadline
+		if (this.window == null && this.call.deadline().onlyToStart()
+				&& OneWayAnswer.of(this.caller.currentContext()) != null) {
+			// The director's caller waits, and the node does not know this deadline
 			this.caller.onError(ClientFailures.deadlineExceeded(this.call, null));
 		}
 		return false;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 import io.rpcnet.RpcException;
@@ -96,15 +97,20 @@ public final class OneWayWindow {
 	}
 
 	/**
-	 * Fail the waiting calls, because those in the window find no node. Like other calls,
-	 * they then fail early and with the cause.
+	 * Fail the waiting calls that need a node which a call in the window cannot find.
+	 * Like other calls, they then fail early and with the cause.
+	 * @param tags the tags of the missing node
+	 * @return whether calls for other nodes wait
 	 */
-	void failWaiting(RpcException noNode) {
+	boolean failWaiting(Map<String, String> tags, RpcException noNode) {
 		List<OneWayCall> failed;
+		boolean others;
 		synchronized (this) {
-			failed = List.copyOf(this.waiting);
+			failed = this.waiting.stream().filter((call) -> call.tags().equals(tags)).toList();
+			others = failed.size() < this.waiting.size();
 		}
 		failed.forEach((call) -> RpcScheduler.CALLS.get().schedule(() -> call.failUnsent(noNode)));
+		return others;
 	}
 
 }

@@ -176,11 +176,9 @@ final class RetryHistory {
 	private Decision beginAgain(OneWayCall returned, RemoteFailure failure) {
 		long backoff = RetryPolicy.DEFAULT.delay(++this.rounds, failure.retryAfter());
 		long delay = this.call.deadline().onlyToStart() ? backoff : inTime(backoff);
-		if (delay < 0) {
+		boolean withoutNode = failure.kind() == RemoteFailure.Kind.LOCAL || failure.isNotForwarded();
+		if (delay < 0 || (withoutNode && !returned.mayAwaitNode(ClientFailures.decode(this.call, failure.cause())))) {
 			return Decision.FAIL;
-		}
-		if (failure.kind() == RemoteFailure.Kind.LOCAL || failure.isNotForwarded()) {
-			returned.lacksNode(ClientFailures.decode(this.call, failure.cause()));
 		}
 		this.rejecting = Set.of();
 		this.failing = Set.of();

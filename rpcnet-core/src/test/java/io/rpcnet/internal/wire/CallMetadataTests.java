@@ -98,6 +98,25 @@ class CallMetadataTests {
 	}
 
 	@Test
+	void oneWayMarkIsFoundAsByDecodingEvenInDamagedMetadata() {
+		Random random = new Random(42);
+		RouteMetadata.Destination[] all = RouteMetadata.Destination.values();
+		for (int round = 0; round < 20_000; round++) {
+			ByteBuf written = route.encode("a", 8, null, Map.of(), Map.of("message/x.rpcnet.fake.v0", "\b\0"), null,
+					all[round % all.length]);
+			written.setByte(random.nextInt(written.readableBytes()), random.nextInt(256));
+			written.writerIndex(written.writerIndex() - random.nextInt(2) * random.nextInt(written.readableBytes()));
+			boolean found = CallMetadata.isOneWay(written);
+			try {
+				assertThat(CallMetadata.decode(written).oneWay()).isEqualTo(found);
+			}
+			catch (RpcException ex) {
+				assertThat(ex.status()).isEqualTo(RpcStatus.INVALID_ARGUMENT);
+			}
+		}
+	}
+
+	@Test
 	void namesOfEntriesCannotForgeOthers() {
 		String name = "text/x." + "\uD83D\uDE00".repeat(9);
 		ByteBuf forged = Unpooled.buffer().writeZero(2);

@@ -89,8 +89,7 @@ final class ClientJCacheSource extends DefaultJCacheOperationSource {
 			@Override
 			public void put(Object key, @Nullable Object value) {
 				// An update resolves its cache after the call, and a future is stored
-				// before
-				// it completes. So neither shows whether a fallback has responded
+				// before it completes. So neither shows whether a fallback has responded
 				if (updates) {
 					cache.evict(key);
 				}

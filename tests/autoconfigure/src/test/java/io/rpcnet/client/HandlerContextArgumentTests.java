@@ -30,12 +30,15 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcCallLocal;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
 import io.rpcnet.Timeouts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -124,6 +127,20 @@ class HandlerContextArgumentTests {
 			.withMessageContaining("RpcContext.withoutInheritedDeadline()");
 		assertThatException().isThrownBy(() -> this.client.remaining(RpcContext.ofDeadlineAfter(Duration.ofNanos(1))))
 			.withMessageNotContaining("withoutInheritedDeadline");
+	}
+
+	@Test
+	void inheritedDeadlineThatTheCalledNodeNoticesFirstNamesTheFix() {
+		CompletableFuture<Throwable> nested = new CompletableFuture<>();
+		this.service.handler = (context) -> {
+			nested.complete(catchThrowable(() -> this.client.timeOutEarly(context)));
+			return 0L;
+		};
+		assertThatException()
+			.isThrownBy(() -> this.client.timeOutEarly(RpcContext.ofDeadlineAfter(Duration.ofMillis(100))));
+		catchThrowable(() -> this.client.handle(RpcContext.ofDeadlineAfter(Duration.ofSeconds(2))));
+		assertThat(assertThat(nested).succeedsWithin(Timeouts.SOON).actual())
+			.hasMessageContaining("RpcContext.withoutInheritedDeadline()");
 	}
 
 	@Test
@@ -289,6 +306,8 @@ class HandlerContextArgumentTests {
 
 		long tenant();
 
+		void timeOutEarly(RpcContext context);
+
 	}
 
 	@RpcService
@@ -301,6 +320,14 @@ class HandlerContextArgumentTests {
 		@Override
 		public void note(RpcContext context) {
 			this.noted.complete(context.requestId());
+		}
+
+		@Override
+		public void timeOutEarly(RpcContext context) {
+			while (context.remaining().toMillis() > 7) {
+				Thread.onSpinWait();
+			}
+			throw new RpcException(RpcStatus.DEADLINE_EXCEEDED, "Too late");
 		}
 
 		@Override

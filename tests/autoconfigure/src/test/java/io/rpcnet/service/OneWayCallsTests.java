@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.RSocket;
 import io.rsocket.core.RSocketConnector;
@@ -43,6 +44,7 @@ import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.FixedMembership;
 import io.rpcnet.client.ImportRpcClients;
+import io.rpcnet.client.RpcBroadcast;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.internal.wire.RouteMetadata;
@@ -254,6 +256,52 @@ class OneWayCallsTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void callsForAMissingNodeMakeWayForOthersAfterTheirTimeout() {
+		start();
+		this.service.release.countDown();
+		this.client = this.nodes.start(Client.class, "--rpcnet.client.timeout=2s",
+				"--rpcnet.client.directors=" + startDirector().getBean(RpcServer.class).advertisedAddress());
+		Sales sales = this.client.getBean(Sales.class);
+		Awaitility.await().atMost(SOON).ignoreExceptions().until(sales::started, (count) -> count == 0);
+		IntStream.range(0, WINDOW).forEach((call) -> sales.hold(RpcContext.ofTags(Map.of("till", "gone"))));
+		Awaitility.await().atMost(SOON).ignoreExceptions().untilAsserted(() -> sales.hold(null));
+		awaitStarted(1);
+		assertThat(dropped(this.client, "reason", "unavailable")).isPositive();
+	}
+
+	@Test
+	@Tag("slow")
+	void broadcastWaitsForItsNodeAlthoughAnotherHasCapacity() {
+		Sales sales = start("--rpcnet.server.max-concurrent-requests=1");
+		occupyTheHandler(sales);
+		ConfigurableApplicationContext other = this.nodes.start(Server.class);
+		other.getBean(Service.class).release.countDown();
+		this.nodes.join("two", other, Map.of(), CONTRACT);
+		assertThat(this.client.getBean(RpcBroadcast.class)
+			.call(Sales.class, (node) -> node.holdLater(null))
+			.count()
+			.block(SOON)).isEqualTo(2);
+		awaitRejections(2);
+		this.service.release.countDown();
+		awaitStarted(2);
+		this.client.close();
+		Awaitility.await().atMost(SOON).until(other.getBean(Service.class).started::get, (count) -> count == 1);
+	}
+
+	@Test
+	void retrySendsTheBytesThatTheCallWasMadeWith() {
+		Sales sales = start("--rpcnet.server.max-concurrent-requests=1");
+		occupyTheHandler(sales);
+		ByteBuf buffer = Unpooled.buffer().writeByte(1);
+		sales.store(buffer);
+		assertThat(buffer.setByte(0, 2).release()).isTrue();
+		awaitRejections(1);
+		this.service.release.countDown();
+		assertThat(this.service.stored).succeedsWithin(SOON).isEqualTo(new byte[] { 1 });
+	}
+
+	@Test
 	void callerReportsWhatFailsBeforeTheHandlerAndTheServerWhatFailsInIt(CapturedOutput output) {
 		Sales sales = start("--rpcnet.server.max-payload-size=200KB", "--rpcnet.server.handlers.max-threads=1");
 		sales.fail();
@@ -398,6 +446,9 @@ class OneWayCallsTests {
 		void count(String notANumber);
 
 		@RpcMethod(oneway = true)
+		void store(ByteBuf bytes);
+
+		@RpcMethod(oneway = true)
 		void upload(byte[] file);
 
 		int started();
@@ -423,6 +474,9 @@ class OneWayCallsTests {
 		void count(int number);
 
 		@RpcMethod(oneway = true)
+		void store(byte[] bytes);
+
+		@RpcMethod(oneway = true)
 		void upload(byte[] file);
 
 		int started();
@@ -433,6 +487,8 @@ class OneWayCallsTests {
 	static class Service implements Exported {
 
 		private final AtomicInteger started = new AtomicInteger();
+
+		private final CompletableFuture<byte[]> stored = new CompletableFuture<>();
 
 		private final CountDownLatch release = new CountDownLatch(1);
 
@@ -450,6 +506,11 @@ class OneWayCallsTests {
 		@Override
 		public void fail() {
 			throw new RpcException(RpcStatus.NOT_FOUND, "No such sale");
+		}
+
+		@Override
+		public void store(byte[] bytes) {
+			this.stored.complete(bytes);
 		}
 
 		@Override
