@@ -17,10 +17,11 @@ import org.springframework.context.SmartLifecycle;
  * {@code REFUSING_TRAFFIC}. In a cluster of n nodes, it then accepts calls for another
  * {@code (2 * (floor(log2(n)) + 1) + 1) * 100 + 200} ms. Outside a cluster, the delay is
  * 100 ms, or zero without connections. The node also waits until each notified client has
- * confirmed the notice or has sent nothing for two seconds, except that an attached
- * worker keeps waiting for its directors. Partly received requests count as in flight.
- * Typed clients close their connection after its last call, and try to reconnect at most
- * once a second. Other connections are closed at the end of the drain.
+ * confirmed the notice or has sent nothing for two seconds, except that it keeps waiting
+ * for a client that has made one-way calls, and an attached worker for its directors.
+ * Partly received requests count as in flight. Typed clients close their connection after
+ * its last call, and try to reconnect at most once a second. Other connections are closed
+ * at the end of the drain.
  * <p>
  * Waiting for the confirmations lets the last requests of a client on a slow link arrive.
  * This wait counts toward the drain timeouts. Until the drain ends, the node still

@@ -72,6 +72,10 @@ final class OneWayCall extends ClientCallMono {
 		return this.size;
 	}
 
+	String route() {
+		return this.call.route();
+	}
+
 	Map<String, String> tags() {
 		return this.call.tags();
 	}
@@ -114,7 +118,7 @@ final class OneWayCall extends ClientCallMono {
 					request.release();
 					return;
 				}
-				socket.requestResponse(request).subscribe(attempt);
+				socket.requestOneWay(request).subscribe(attempt);
 				if (OneWayCall.this.window != null) {
 					OneWayCall.this.caller.proceed();
 				}
@@ -133,7 +137,7 @@ final class OneWayCall extends ClientCallMono {
 	 * timeout, it makes way for calls with other tags, because its node may never return.
 	 */
 	boolean mayAwaitNode(RpcException failure) {
-		boolean othersWait = Objects.requireNonNull(this.window).failWaiting(tags(), failure);
+		boolean othersWait = Objects.requireNonNull(this.window).failWaiting(this, failure);
 		return !othersWait || !Duration.ZERO.equals(this.call.deadline().remaining());
 	}
 

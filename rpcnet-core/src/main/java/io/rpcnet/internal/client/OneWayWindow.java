@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
+
+import org.slf4j.LoggerFactory;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.client.result.PendingCalls;
+import io.rpcnet.internal.log.WarningThrottle;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -28,6 +30,8 @@ public final class OneWayWindow {
 	private final DroppedOneWayCalls dropped;
 
 	private final PendingCalls.Counter pending;
+
+	private final WarningThrottle warnings = new WarningThrottle(LoggerFactory.getLogger(OneWayWindow.class));
 
 	private final Set<OneWayCall> waiting = new LinkedHashSet<>();
 
@@ -97,16 +101,17 @@ public final class OneWayWindow {
 	}
 
 	/**
-	 * Fail the waiting calls that need a node which a call in the window cannot find.
-	 * Like other calls, they then fail early and with the cause.
-	 * @param tags the tags of the missing node
+	 * Report that a call in the window finds no node, and fail the waiting calls that
+	 * need the same one. Like other calls, they then fail early and with the cause.
 	 * @return whether calls for other nodes wait
 	 */
-	boolean failWaiting(Map<String, String> tags, RpcException noNode) {
+	boolean failWaiting(OneWayCall kept, RpcException noNode) {
+		this.warnings.warn("One-way calls to '{}' are kept in memory until a node can take them: {}", kept.route(),
+				String.valueOf(noNode.getMessage()));
 		List<OneWayCall> failed;
 		boolean others;
 		synchronized (this) {
-			failed = this.waiting.stream().filter((call) -> call.tags().equals(tags)).toList();
+			failed = this.waiting.stream().filter((call) -> call.tags().equals(kept.tags())).toList();
 			others = failed.size() < this.waiting.size();
 		}
 		failed.forEach((call) -> RpcScheduler.CALLS.get().schedule(() -> call.failUnsent(noNode)));

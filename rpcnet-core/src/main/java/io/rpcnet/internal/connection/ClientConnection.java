@@ -3,8 +3,10 @@ package io.rpcnet.internal.connection;
 import java.time.Duration;
 import java.util.List;
 
+import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.wire.ServerIdentity;
 
@@ -38,6 +40,14 @@ public interface ClientConnection extends RSocket {
 	boolean lacksToken();
 
 	NoticeReader notices();
+
+	/**
+	 * Send the request of a one-way call. Many may be sent at once, so other requests
+	 * overtake them on a congested connection.
+	 */
+	default Mono<Payload> requestOneWay(Payload request) {
+		return requestResponse(request);
+	}
 
 	/** Ask for a replacement, by completing {@link NoticeReader#expiring()}. */
 	void expire();

@@ -63,6 +63,10 @@ class RequesterRSocket extends RSocketProxy implements ClientConnection {
 		this.serverNames = serverNames(connection);
 		X509Certificate certificate = connection.peerCertificate();
 		this.subject = (certificate != null) ? certificate.getSubjectX500Principal() : null;
+		if (requester != null) {
+			// A drain waits only for the requests that precede its confirmation
+			notices.draining().subscribe(null, null, requester::sendPaced);
+		}
 	}
 
 	/**
@@ -126,6 +130,13 @@ class RequesterRSocket extends RSocketProxy implements ClientConnection {
 	public Mono<Payload> requestResponse(Payload payload) {
 		RequestResponseRequester own = this.requester;
 		return (own != null && own.takes(payload)) ? own.request(payload) : super.requestResponse(payload);
+	}
+
+	// The fragments of a large request are paced anyway
+	@Override
+	public Mono<Payload> requestOneWay(Payload payload) {
+		RequestResponseRequester own = this.requester;
+		return (own != null && own.takes(payload)) ? own.requestPaced(payload) : super.requestResponse(payload);
 	}
 
 	@Override

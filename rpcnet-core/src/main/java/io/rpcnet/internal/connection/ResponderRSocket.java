@@ -55,6 +55,7 @@ final class ResponderRSocket extends RSocketProxy {
 
 	Mono<Payload> respond(Payload payload) {
 		if (payload.hasMetadata() && CallMetadata.isOneWay(payload.metadata())) {
+			this.connection.recordOneWayCall();
 			return OneWayAnswer.to(fireAndForget(payload));
 		}
 		return isLarge(payload) ? counted(payload, super.requestResponse(payload)) : super.requestResponse(payload);

@@ -87,6 +87,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private volatile boolean receiving;
 
+	private volatile boolean hasOneWayCalls;
+
 	private final AtomicInteger reads = new AtomicInteger();
 
 	public FrameConnection(Channel channel, FrameLimits limits) {
@@ -304,6 +306,19 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		return this.receiving && this.channel.isActive();
 	}
 
+	/** Record that the peer makes one-way calls, whose answers it must receive. */
+	public void recordOneWayCall() {
+		// Read first, as writing a volatile field costs more
+		if (!this.hasOneWayCalls) {
+			this.hasOneWayCalls = true;
+		}
+	}
+
+	/** Return whether the peer has made one-way calls. May be called on any thread. */
+	public boolean hasOneWayCalls() {
+		return this.hasOneWayCalls;
+	}
+
 	/**
 	 * Return a number that changes whenever bytes arrive. May be called on any thread.
 	 * @return the number of reads
@@ -415,7 +430,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	private void close(RSocketErrorException failure) {
 		this.rejecting = true;
-		GracefulClose.say(this.channel, this.sender, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, failure));
+		GracefulClose.say(this.channel, this.sender, ErrorFrameCodec.encode(FrameAllocator.INSTANCE, 0, failure),
+				false);
 		this.dispatcher.closeStreams();
 	}
 
@@ -448,7 +464,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	@Override
 	public void dispose() {
 		execute(() -> {
-			GracefulClose.say(this.channel, this.sender, null);
+			GracefulClose.say(this.channel, this.sender, null, this.hasOneWayCalls);
 			this.dispatcher.closeStreams();
 		});
 	}

@@ -29,9 +29,14 @@ final class GracefulClose {
 	/** How long to wait for the peer to close after the output is shut down. */
 	private static final Duration LINGERING = Duration.ofSeconds(1);
 
+	/** The same if it may still have to read that a one-way call must be sent again. */
+	private static final Duration LINGERING_FOR_ANSWERS = Duration.ofSeconds(8);
+
 	private final Channel channel;
 
 	private final FrameSender sender;
+
+	private final Duration lingering;
 
 	private long unsent;
 
@@ -39,7 +44,8 @@ final class GracefulClose {
 
 	private boolean told;
 
-	private GracefulClose(Channel channel, FrameSender sender) {
+	private GracefulClose(Channel channel, FrameSender sender, Duration lingering) {
+		this.lingering = lingering;
 		this.channel = channel;
 		this.sender = sender;
 		this.unsent = sender.unsent();
@@ -48,9 +54,10 @@ final class GracefulClose {
 	/**
 	 * Close a connection.
 	 * @param last a frame to send after all others, or null for none
+	 * @param hasOneWayCalls whether the peer has made one-way calls
 	 */
-	static void say(Channel channel, FrameSender sender, @Nullable ByteBuf last) {
-		GracefulClose farewell = new GracefulClose(channel, sender);
+	static void say(Channel channel, FrameSender sender, @Nullable ByteBuf last, boolean hasOneWayCalls) {
+		GracefulClose farewell = new GracefulClose(channel, sender, hasOneWayCalls ? LINGERING_FOR_ANSWERS : LINGERING);
 		sender.finish(last).addListener((sent) -> farewell.tell(sent.isSuccess()));
 		farewell.lookLater();
 	}
@@ -83,7 +90,7 @@ final class GracefulClose {
 		ChannelFuture encrypted = (tls != null) ? tls.closeOutbound() : this.channel.newSucceededFuture();
 		encrypted.addListener((done) -> duplex.shutdownOutput());
 
-		this.channel.eventLoop().schedule(() -> this.channel.close(), LINGERING.toMillis(), TimeUnit.MILLISECONDS);
+		this.channel.eventLoop().schedule(() -> this.channel.close(), this.lingering.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 }

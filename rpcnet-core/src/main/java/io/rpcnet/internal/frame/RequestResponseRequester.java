@@ -1,6 +1,8 @@
 package io.rpcnet.internal.frame;
 
 import java.nio.channels.ClosedChannelException;
+import java.util.LinkedList;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.function.IntSupplier;
@@ -45,6 +47,8 @@ public final class RequestResponseRequester implements StreamHandler {
 
 	private final IntObjectMap<Call> open = new IntObjectHashMap<>();
 
+	private final PacedRequests paced = new PacedRequests();
+
 	private boolean closed;
 
 	/**
@@ -77,7 +81,20 @@ public final class RequestResponseRequester implements StreamHandler {
 	 * which must be read or kept before it is passed to another thread
 	 */
 	public Mono<Payload> request(Payload payload) {
-		return new Call(payload);
+		return new Call(payload, false);
+	}
+
+	/**
+	 * Return a call like {@link #request}, whose request waits like the item of a stream
+	 * while the connection is congested. Other calls overtake it.
+	 */
+	public Mono<Payload> requestPaced(Payload payload) {
+		return new Call(payload, true);
+	}
+
+	/** Send the requests that wait, before anything that is sent after this call. */
+	public void sendPaced() {
+		this.sender.send(() -> this.paced.send(Long.MAX_VALUE));
 	}
 
 	@Override
@@ -130,6 +147,8 @@ public final class RequestResponseRequester implements StreamHandler {
 	@Override
 	public void close() {
 		this.closed = true;
+		// They fail as not executed
+		this.sender.execute(() -> this.paced.send(Long.MAX_VALUE));
 		Call[] left = this.open.values().toArray(Call[]::new);
 		this.open.clear();
 		for (Call call : left) {
@@ -149,6 +168,47 @@ public final class RequestResponseRequester implements StreamHandler {
 			}
 		}
 		return new ClosedChannelException();
+	}
+
+	/** The requests that wait until the connection is clear, as one stream. */
+	private final class PacedRequests implements PacedStream {
+
+		private static final int BYTES_AT_ONCE = 16 * 1024;
+
+		private final Queue<Call> calls = new LinkedList<>();
+
+		private boolean scheduled;
+
+		private void add(Call call) {
+			this.calls.add(call);
+			schedule();
+		}
+
+		private void schedule() {
+			if (!this.scheduled && !this.calls.isEmpty()) {
+				this.scheduled = true;
+				RequestResponseRequester.this.sender.whenClear(0, this);
+			}
+		}
+
+		@Override
+		public long requestItems() {
+			this.scheduled = false;
+			long sent = send(BYTES_AT_ONCE);
+			schedule();
+			return sent;
+		}
+
+		private long send(long bytes) {
+			long sent = 0;
+			while (sent < bytes && !this.calls.isEmpty()) {
+				Call next = this.calls.remove();
+				sent += next.payload.metadata().readableBytes() + next.payload.data().readableBytes();
+				RequestResponseRequester.this.sender.send(next);
+			}
+			return sent;
+		}
+
 	}
 
 	/**
@@ -171,6 +231,9 @@ public final class RequestResponseRequester implements StreamHandler {
 
 		private @Nullable CoreSubscriber<? super Payload> actual;
 
+		/** Whether the request has yet to pass the paced requests. */
+		private boolean waits;
+
 		private volatile int state;
 
 		/** Set before the state becomes {@link #SENT}. */
@@ -178,8 +241,9 @@ public final class RequestResponseRequester implements StreamHandler {
 
 		private @Nullable CompositeByteBuf fragments;
 
-		private Call(Payload payload) {
+		private Call(Payload payload, boolean waits) {
 			this.payload = payload;
+			this.waits = waits;
 		}
 
 		@Override
@@ -201,6 +265,11 @@ public final class RequestResponseRequester implements StreamHandler {
 
 		@Override
 		public void write() {
+			if (this.waits && !RequestResponseRequester.this.closed) {
+				this.waits = false;
+				RequestResponseRequester.this.paced.add(this);
+				return;
+			}
 			try {
 				send();
 			}

@@ -11,15 +11,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.reactivestreams.Publisher;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -32,7 +29,6 @@ import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcException;
-import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
@@ -45,7 +41,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for the concurrency limits of contracts and methods.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class HandlerLimitsTests {
 
 	private static final String REPORTS = "--rpcnet.server.handlers.contracts.[limits.Reports].";
@@ -72,7 +67,7 @@ class HandlerLimitsTests {
 	}
 
 	@Test
-	void limitOfAContractCountsEveryKindOfHandler(CapturedOutput output) {
+	void limitOfAContractCountsEveryKindOfHandler() {
 		start(REPORTS + "max-concurrent-requests=5");
 		List<Flux<String>> calls = List.of(this.reports.blocking().flux(), this.reports.future().flux(),
 				this.reports.reactive().flux(), this.reports.stream(), this.reports.channel(Flux.just("a")));
@@ -80,8 +75,6 @@ class HandlerLimitsTests {
 		awaitBegun(5);
 		calls.forEach((call) -> assertRejected(call, "'limits.Reports' is handling 5 requests, the limit set by "
 				+ "'rpcnet.server.handlers.contracts[limits.Reports].max-concurrent-requests'"));
-		this.reports.oneWay().block(SOON);
-		Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(output).contains("Dropped a one-way call"));
 		this.service.release.complete("done");
 		assertThat(admitted).succeedsWithin(SOON).asInstanceOf(InstanceOfAssertFactories.LIST).hasSize(5);
 		assertThat(Flux.merge(calls).count().block(SOON)).isEqualTo(5);
@@ -166,9 +159,6 @@ class HandlerLimitsTests {
 
 		Flux<String> channel(Flux<String> items);
 
-		@RpcMethod(oneway = true)
-		Mono<Void> oneWay();
-
 	}
 
 	@RpcService
@@ -208,11 +198,6 @@ class HandlerLimitsTests {
 
 		public Flux<String> channel(Flux<String> items) {
 			return items.thenMany(stream());
-		}
-
-		@RpcMethod(oneway = true)
-		public void oneWay() {
-			this.begun.incrementAndGet();
 		}
 
 	}

@@ -191,7 +191,7 @@ class OneWayCallsTests {
 		assertThatExceptionOfType(RpcException.class)
 			.isThrownBy(() -> sales.holdLater(RpcContext.ofDeadlineAfter(Duration.ofMillis(100))).block(SOON))
 			.matches((failure) -> failure.status() == RpcStatus.UNAVAILABLE && failure.isRetryable())
-			.withMessageContaining("was not sent within 100 ms");
+			.withMessageContaining("too many earlier calls");
 		sales.holdLater(null).subscribe().dispose();
 		CompletableFuture<Void> waiting = sales.holdLater(null).toFuture();
 		awaitInFlight(1 + WINDOW);
@@ -238,7 +238,7 @@ class OneWayCallsTests {
 
 	@Test
 	@Tag("slow")
-	void whenTheCallsInTheWindowFindNoNodeThenFurtherCallsFailWithThatCause() {
+	void whenTheCallsInTheWindowFindNoNodeThenFurtherCallsFailWithThatCause(CapturedOutput output) {
 		ConfigurableApplicationContext director = startDirector();
 		this.client = this.nodes.start(Client.class, "--rpcnet.client.timeout=1h",
 				"--rpcnet.client.directors=" + director.getBean(RpcServer.class).advertisedAddress());
@@ -247,6 +247,7 @@ class OneWayCallsTests {
 		assertThatExceptionOfType(RpcException.class).isThrownBy(() -> sales.hold(null))
 			.matches((failure) -> failure.status() == RpcStatus.UNAVAILABLE)
 			.withMessageContaining(CONTRACT);
+		assertThat(output).contains("are kept in memory");
 		this.server = this.nodes.start(Server.class);
 		this.service = this.server.getBean(Service.class);
 		this.service.release.countDown();
@@ -302,6 +303,44 @@ class OneWayCallsTests {
 	}
 
 	@Test
+	@Tag("slow")
+	void otherCallsOvertakeABurstOnASlowLinkAndADrainWaitsForIt() throws Exception {
+		try (Relay link = new Relay()) {
+			Sales sales = startBehind(link);
+			link.setBandwidth(500_000);
+			IntStream.range(0, 200).forEach((call) -> sales.upload(new byte[20_000]));
+			assertThat(sales.started()).isLessThan(100);
+			this.server.close();
+			assertThat(this.service.started).hasValue(200);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void drainWaitsForAPausedClientThatMakesOneWayCalls() throws Exception {
+		try (Relay link = new Relay()) {
+			Sales sales = startBehind(link);
+			sales.upload(new byte[1]);
+			awaitStarted(1);
+			link.setRoundTrip(Duration.ofSeconds(10));
+			sales.upload(new byte[1]);
+			this.server.close();
+			assertThat(this.service.started).hasValue(2);
+		}
+	}
+
+	private Sales startBehind(Relay link, String... arguments) {
+		this.server = this.nodes.start(Server.class, arguments);
+		this.service = this.server.getBean(Service.class);
+		this.client = this.nodes.start(Client.class);
+		link.leadTo(this.server.getBean(RpcServer.class).address().getPort());
+		this.nodes.membership().join(FixedMembership.node("one", "127.0.0.1:" + link.port(), Map.of(), CONTRACT));
+		Sales sales = this.client.getBean(Sales.class);
+		sales.started();
+		return sales;
+	}
+
+	@Test
 	void callerReportsWhatFailsBeforeTheHandlerAndTheServerWhatFailsInIt(CapturedOutput output) {
 		Sales sales = start("--rpcnet.server.max-payload-size=200KB", "--rpcnet.server.handlers.max-threads=1");
 		sales.fail();
@@ -323,13 +362,8 @@ class OneWayCallsTests {
 	@Test
 	@Tag("slow")
 	void lostConnectionCancelsNoCallAndCausesNoRetry(CapturedOutput output) throws Exception {
-		this.server = this.nodes.start(Server.class, "--rpcnet.server.handlers.max-threads=1");
-		this.service = this.server.getBean(Service.class);
-		this.client = this.nodes.start(Client.class);
-		Sales sales = this.client.getBean(Sales.class);
 		try (Relay link = new Relay()) {
-			link.leadTo(this.server.getBean(RpcServer.class).address().getPort());
-			this.nodes.membership().join(FixedMembership.node("one", "127.0.0.1:" + link.port(), Map.of(), CONTRACT));
+			Sales sales = startBehind(link, "--rpcnet.server.handlers.max-threads=1");
 			occupyTheHandler(sales);
 			sales.hold(null);
 			sales.upload(new byte[1 << 20]);

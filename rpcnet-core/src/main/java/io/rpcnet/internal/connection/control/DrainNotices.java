@@ -25,7 +25,7 @@ public final class DrainNotices {
 
 	/**
 	 * How long a drain waits for an unresponsive client, unless this node is attached to
-	 * it.
+	 * it, or the client makes one-way calls, which no caller would send again.
 	 */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(2);
 
@@ -126,8 +126,8 @@ public final class DrainNotices {
 				this.reads = now;
 				this.heard = System.nanoTime();
 			}
-			return this.echo.isDone()
-					|| (!this.client.director() && System.nanoTime() - this.heard >= MAX_WAIT.toNanos());
+			boolean needed = this.client.director() || this.client.connection().hasOneWayCalls();
+			return this.echo.isDone() || (!needed && System.nanoTime() - this.heard >= MAX_WAIT.toNanos());
 		}
 
 	}
