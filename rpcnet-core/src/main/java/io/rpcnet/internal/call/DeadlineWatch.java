@@ -105,7 +105,7 @@ final class DeadlineWatch {
 
 	private void look(Watched watched, long age) {
 		CallMono<?, ?, ?> call = watched.call;
-		if (call == null || call.isOver()) {
+		if (call == null || call.isOver() || !call.isLimited()) {
 			return;
 		}
 		long remaining = call.deadline() - System.nanoTime();

@@ -149,6 +149,11 @@ final class OneWayCall extends ClientCallMono {
 	}
 
 	@Override
+	protected boolean isLimited() {
+		return super.isLimited() && !hasReturned();
+	}
+
+	@Override
 	protected boolean tryExpire() {
 		if (tryWithdraw()) {
 			return true;

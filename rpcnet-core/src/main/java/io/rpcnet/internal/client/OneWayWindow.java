@@ -12,6 +12,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
 import io.rpcnet.internal.client.result.PendingCalls;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
@@ -35,9 +36,14 @@ public final class OneWayWindow {
 
 	private final Set<OneWayCall> waiting = new LinkedHashSet<>();
 
+	private final Runnable admission = this::admit;
+
 	private int calls;
 
 	private long bytes;
+
+	/** Whether the admission is about to run. */
+	private boolean admitting;
 
 	/**
 	 * Create an empty window.
@@ -79,13 +85,29 @@ public final class OneWayWindow {
 	/** Remove a call that has ended, once. Return whether it was still waiting. */
 	boolean leave(OneWayCall call) {
 		boolean waited;
-		List<OneWayCall> admitted = new ArrayList<>();
 		synchronized (this) {
 			waited = this.waiting.remove(call);
 			if (!waited) {
 				this.calls--;
 				this.bytes -= call.size();
 			}
+			if (this.waiting.isEmpty() || this.admitting) {
+				return waited;
+			}
+			this.admitting = true;
+		}
+		// The admitted callers continue in that step, and this thread may run another
+		// caller
+		if (!EventLoops.deferToEndOfRead(this.admission)) {
+			RpcScheduler.CALLS.get().schedule(this.admission);
+		}
+		return waited;
+	}
+
+	private void admit() {
+		List<OneWayCall> admitted = new ArrayList<>();
+		synchronized (this) {
+			this.admitting = false;
 			for (Iterator<OneWayCall> others = this.waiting.iterator(); others.hasNext();) {
 				OneWayCall next = others.next();
 				if (!tryTake(next)) {
@@ -95,9 +117,7 @@ public final class OneWayWindow {
 				admitted.add(next);
 			}
 		}
-		// In separate tasks, because a call that fails at once admits the next one
-		admitted.forEach((next) -> RpcScheduler.CALLS.get().schedule(next::send));
-		return waited;
+		admitted.forEach(OneWayCall::send);
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import io.rsocket.metadata.WellKnownMimeType;
 import org.jspecify.annotations.Nullable;
 
@@ -103,6 +104,9 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 
 	static final int ONLY_TO_START_ITEM = 9;
 
+	private static final ByteBuf CALL_MIME_BYTES = Unpooled
+		.wrappedBuffer(CALL_MIME_TYPE.getBytes(StandardCharsets.US_ASCII));
+
 	/**
 	 * Create a random request id.
 	 * @return 16 hexadecimal digits
@@ -125,7 +129,7 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 			int next = (content <= end) ? content + metadata.getUnsignedMedium(content - MetadataEntry.LENGTH_BYTES)
 					: content;
 			if (next <= end && id + 1 == CALL_MIME_TYPE.length() && hasOneWayItem(metadata, content, next)
-					&& CALL_MIME_TYPE.equals(metadata.toString(entry + 1, id + 1, StandardCharsets.US_ASCII))) {
+					&& ByteBufUtil.equals(metadata, entry + 1, CALL_MIME_BYTES, 0, id + 1)) {
 				return true;
 			}
 			entry = next;
