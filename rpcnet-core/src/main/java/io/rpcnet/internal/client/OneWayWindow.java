@@ -96,8 +96,7 @@ public final class OneWayWindow {
 			}
 			this.admitting = true;
 		}
-		// The admitted callers continue in that step, and this thread may run another
-		// caller
+		// Callers continue in that step, and this thread may now serve another one
 		if (!EventLoops.deferToEndOfRead(this.admission)) {
 			RpcScheduler.CALLS.get().schedule(this.admission);
 		}

@@ -34,8 +34,6 @@ import io.rpcnet.RpcException;
  * or null
  * @param fromRegion whether the call comes from a director of another region, and so must
  * not be sent to a third one
- * @param oneWay whether the request is a one-way call that is answered when its handler
- * starts
  * @param repeatable whether the call may be sent to several nodes, although one may have
  * executed it
  * @param onlyToStart whether the remaining time of a one-way call does not limit a
@@ -49,8 +47,8 @@ import io.rpcnet.RpcException;
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		long remainingMillis, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
-		boolean fromRegion, boolean oneWay, boolean repeatable, boolean onlyToStart, ArgumentForm arguments,
-		long signature, String parameters) {
+		boolean fromRegion, boolean repeatable, boolean onlyToStart, ArgumentForm arguments, long signature,
+		String parameters) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.
@@ -116,8 +114,8 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 	}
 
 	/**
-	 * Return whether a request is marked as {@linkplain #oneWay() one-way}, without
-	 * decoding it.
+	 * Return whether a request is a one-way call that is answered when its handler
+	 * starts. This is decided before the metadata is decoded.
 	 * @param metadata the composite metadata, which is not changed and may be malformed
 	 */
 	public static boolean isOneWay(ByteBuf metadata) {

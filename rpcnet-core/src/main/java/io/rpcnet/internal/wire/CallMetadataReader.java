@@ -69,8 +69,6 @@ final class CallMetadataReader {
 
 	private boolean fromRegion;
 
-	private boolean oneWay;
-
 	private boolean repeatable;
 
 	private boolean onlyToStart;
@@ -94,8 +92,8 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remainingMillis,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
-				this.caller, this.voucher, this.fromRegion, this.oneWay, this.repeatable, this.onlyToStart,
-				this.arguments, this.signature, this.parameters);
+				this.caller, this.voucher, this.fromRegion, this.repeatable, this.onlyToStart, this.arguments,
+				this.signature, this.parameters);
 	}
 
 	private int entry(int start, int end) {
@@ -282,9 +280,7 @@ final class CallMetadataReader {
 		else if (type == CallMetadata.REGION_ITEM) {
 			this.fromRegion = true;
 		}
-		else if (type == CallMetadata.ONE_WAY_ITEM) {
-			this.oneWay = true;
-		}
+
 		else if (type == CallMetadata.ONLY_TO_START_ITEM) {
 			this.onlyToStart = true;
 		}
