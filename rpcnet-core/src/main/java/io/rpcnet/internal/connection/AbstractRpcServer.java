@@ -20,7 +20,7 @@ import io.rpcnet.transport.RpcServer;
 public abstract class AbstractRpcServer<E extends AbstractRpcServer.Endpoint> implements RpcServer, SmartLifecycle {
 
 	/** Limits the wait for event loops that have ended or are blocked. */
-	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(10);
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(20);
 
 	private final StartupWarnings warnings = StartupWarnings.current();
 

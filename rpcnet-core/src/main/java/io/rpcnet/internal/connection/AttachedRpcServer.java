@@ -52,8 +52,7 @@ public final class AttachedRpcServer extends AbstractRpcServer<DirectorLinks> {
 
 	@Override
 	Mono<Void> close(DirectorLinks links) {
-		links.dispose();
-		return links.onClose();
+		return this.setup.notices().lastRequests().then(Mono.fromRunnable(links::dispose)).then(links.onClose());
 	}
 
 	@Override

@@ -101,7 +101,9 @@ public final class RSocketRpcServer extends AbstractRpcServer<NettyListener> {
 	Mono<Void> close(NettyListener bound) {
 		bound.dispose();
 		// Clients that were told of a drain close their connections after their last call
-		return bound.closeConnections(this.setup.notices().isDraining() ? PEER_CLOSE_TIMEOUT : Duration.ZERO);
+		DrainNotices notices = this.setup.notices();
+		return notices.lastRequests()
+			.then(bound.closeConnections(notices.isDraining() ? PEER_CLOSE_TIMEOUT : Duration.ZERO));
 	}
 
 	@Override

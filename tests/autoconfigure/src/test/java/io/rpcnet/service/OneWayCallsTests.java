@@ -329,6 +329,24 @@ class OneWayCallsTests {
 		}
 	}
 
+	@Test
+	@Tag("slow")
+	void largeCallsThatAreStillBeingSentAfterADrainRunOnTheNextNode() throws Exception {
+		try (Relay link = new Relay()) {
+			Sales sales = startBehind(link, "--rpcnet.lifecycle.drain-timeout=1ms");
+			sales.upload(new byte[1]);
+			awaitStarted(1);
+			link.setBandwidth(1_000_000);
+			IntStream.range(0, 4).forEach((call) -> sales.upload(new byte[500_000]));
+			this.server.close();
+			int before = this.service.started.get();
+			this.server = this.nodes.start(Server.class);
+			this.service = this.server.getBean(Service.class);
+			link.leadTo(this.server.getBean(RpcServer.class).address().getPort());
+			awaitStarted(5 - before);
+		}
+	}
+
 	private Sales startBehind(Relay link, String... arguments) {
 		this.server = this.nodes.start(Server.class, arguments);
 		this.service = this.server.getBean(Service.class);

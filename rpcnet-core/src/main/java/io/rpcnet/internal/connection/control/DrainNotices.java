@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -11,8 +12,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
 
 import io.rpcnet.internal.frame.FrameConnection;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * Tells connected clients that this node drains, including those that connect during the
@@ -28,6 +32,9 @@ public final class DrainNotices {
 	 * it, or the client makes one-way calls, which no caller would send again.
 	 */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(2);
+
+	/** How long a drained node still receives requests, in order to reject them. */
+	private static final Duration MAX_UPLOAD = Duration.ofSeconds(8);
 
 	/** Marks a connection that was told of no drain yet. */
 	private static final Supplier<Duration> NONE = () -> Duration.ZERO;
@@ -54,6 +61,29 @@ public final class DrainNotices {
 			missing.removeIf(Receipt::isSettled);
 			return missing.isEmpty();
 		};
+	}
+
+	/**
+	 * Wait until the clients that make one-way calls have stopped sending, so that each
+	 * of their requests is answered before the connection closes. Large requests wait at
+	 * their sender, where the echo of the notice overtakes them.
+	 */
+	public Mono<Void> lastRequests() {
+		return Flux.fromIterable(this.clients.keySet())
+			.map(Client::connection)
+			.filter((connection) -> isDraining() && connection.hasOneWayCalls())
+			.flatMap(DrainNotices::isQuiet, Integer.MAX_VALUE)
+			.then()
+			.timeout(MAX_UPLOAD, Mono.empty(), RpcScheduler.TIMERS.get());
+	}
+
+	// A sender may need one round trip to learn that it can send more, and one to do so
+	private static Mono<Boolean> isQuiet(FrameConnection connection) {
+		return ControlFrames.roundTrip(connection)
+			.then(Mono.fromSupplier(() -> connection.isReceiving() ? -1 : connection.requests()))
+			.repeatWhen((trips) -> trips.delayElements(Duration.ofMillis(10), RpcScheduler.TIMERS.get()))
+			.buffer(3, 1)
+			.any((requests) -> requests.get(0) >= 0 && Set.copyOf(requests).size() == 1);
 	}
 
 	/**
