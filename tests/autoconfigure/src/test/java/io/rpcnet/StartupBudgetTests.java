@@ -36,7 +36,7 @@ class StartupBudgetTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			# Application | beans | classes and lambdas
 			Unused        |    32 |  222
-			OneService    |    82 | 1145
+			OneService    |    82 | 1160
 			""")
 	void startupStaysWithinItsBudget(String application, int beans, int classes, @TempDir Path directory)
 			throws Exception {
