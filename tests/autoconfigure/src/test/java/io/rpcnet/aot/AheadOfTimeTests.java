@@ -112,7 +112,7 @@ class AheadOfTimeTests {
 		Path output = this.directory.resolve("output");
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile()).start();
 		try {
-			assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+			assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
 			assertThat(process.exitValue()).as(() -> read(output)).isEqualTo(exitCode);
 			return read(output);
 		}

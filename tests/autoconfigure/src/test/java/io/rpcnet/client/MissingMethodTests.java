@@ -5,18 +5,21 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.rsocket.SocketAcceptor;
+import io.rsocket.core.RSocketServer;
+import io.rsocket.transport.netty.server.CloseableChannel;
+import io.rsocket.transport.netty.server.TcpServerTransport;
 import org.awaitility.Awaitility;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.NullSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import reactor.core.publisher.Flux;
@@ -29,6 +32,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.wire.CallMetadata;
 import io.rpcnet.transport.RpcServer;
 
 import static io.rpcnet.Timeouts.SOON;
@@ -108,10 +112,14 @@ class MissingMethodTests {
 
 	@Test
 	@Tag("slow")
-	void whenNoNodeHasTheMethodThenCallsFailUntilOneHas() {
+	@ExtendWith(OutputCaptureExtension.class)
+	void whenNoNodeHasTheMethodThenCallsFailUntilOneHas(CapturedOutput output) {
 		joinOlder(2);
 		assertUnimplemented(this.orders.cancel("1"));
-		assertUnimplemented(this.orders.note("n"));
+		this.orders.note("n").block(SOON);
+		Awaitility.await()
+			.atMost(SOON)
+			.untilAsserted(() -> assertThat(output).containsPattern("Dropped a one-way call.*UNIMPLEMENTED"));
 		joinNewer();
 		Awaitility.await()
 			.atMost(SOON)
@@ -151,15 +159,23 @@ class MissingMethodTests {
 		assertThat(failed).hasValue(1);
 	}
 
-	@ParameterizedTest
+	@Test
 	@Tag("slow")
-	@NullSource
-	@ValueSource(strings = "{\"contracts\":[{\"name\":\"other.Contract\",\"methods\":[{\"name\":\"note\"}]}]}")
-	void whoDoesNotTellTheMethodsOfAContractGetsOneWayCallsAsWell(@Nullable String catalog) throws Exception {
-		try (ForeignServer other = new ForeignServer(catalog)) {
-			nodes.membership().join(FixedMembership.node("other", other.address(), Map.of(), CONTRACT));
+	void serverWithoutACatalogGetsAOneWayCallAsItsOnlyRequest() {
+		List<String> routes = new CopyOnWriteArrayList<>();
+		CloseableChannel other = RSocketServer.create(SocketAcceptor.forRequestResponse((request) -> {
+			routes.add(CallMetadata.decodeRoute(request.sliceMetadata()));
+			request.release();
+			return Mono.empty();
+		})).bindNow(TcpServerTransport.create("127.0.0.1", 0));
+		try {
+			String address = "127.0.0.1:" + other.address().getPort();
+			nodes.membership().join(FixedMembership.node("other", address, Map.of(), CONTRACT));
 			this.orders.note("n").block(SOON);
-			Awaitility.await().atMost(SOON).until(() -> other.calls() == 1);
+			Awaitility.await().atMost(SOON).untilAsserted(() -> assertThat(routes).containsExactly(CONTRACT + ".note"));
+		}
+		finally {
+			other.dispose();
 		}
 	}
 
