@@ -17,6 +17,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import io.rpcnet.client.RpcClientFactory;
 import io.rpcnet.cluster.ClusterMembership;
 import io.rpcnet.docs.GuideApplication;
+import io.rpcnet.docs.GuideTokens;
 import io.rpcnet.docs.Program;
 import io.rpcnet.docs.shop.Orders;
 import io.rpcnet.docs.shop.ShopApplication;
@@ -30,14 +31,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ProductionTests {
 
 	@RegisterExtension
-	static final GuideApplication seed = GuideApplication.ofRpc(ShopApplication.class, "shop-node.yml,operators.yml");
+	static final GuideApplication seed = GuideApplication.ofRpc(ShopApplication.class,
+			"shop-node.yml,shop-issuer.yml,operators.yml");
 
 	@Test
 	void productionNodeStartsWithoutWarningAndOperatorDiagnosesIt() throws Exception {
 		// The second file makes the test use the key of the issuer instead of its address
 		try (ConfigurableApplicationContext node = start("shop-production.yml,shop-issuer.yml",
 				"--rpcnet.cluster.seeds=" + seed.seed(), "--rpcnet.cluster.namespace=rpcnet",
-				"--rpcnet.warnings.fail=true")) {
+				"--rpcnet.client.token.value=" + GuideTokens.token(seed, "shop"), "--rpcnet.warnings.fail=true")) {
 			Awaitility.await().until(() -> seed.bean(ClusterMembership.class).nodes().all().size() == 2);
 			Orders orders = node.getBean(RpcClientFactory.class).create(Orders.class);
 			RecentOrders recent = new RecentOrders(orders);
