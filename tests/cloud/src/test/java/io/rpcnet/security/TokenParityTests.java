@@ -88,7 +88,9 @@ class TokenParityTests {
 	@TestFactory
 	@Tag("slow")
 	Stream<DynamicTest> servletWithIntrospector() {
-		return compare(WebApplicationType.SERVLET, Introspecting.class, JWT + "issuer-uri=");
+		// The introspector rejects each of the JWTs, which would count as an attack
+		return compare(WebApplicationType.SERVLET, Introspecting.class, JWT + "issuer-uri=",
+				"rpcnet.security.introspection.max-failures-per-second=100000");
 	}
 
 	private static Stream<DynamicTest> compare(WebApplicationType type, Class<?> application, String... properties) {
