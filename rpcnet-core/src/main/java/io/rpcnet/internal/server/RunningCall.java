@@ -23,6 +23,7 @@ import io.rpcnet.internal.server.limit.DecodedMemory;
 import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.HiddenQueues;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.wire.LimitException;
 
@@ -72,6 +73,10 @@ abstract class RunningCall extends QueuedCall {
 	@Override
 	final boolean hasStaticLimit() {
 		return serviceMethod().limit() != null || this.limits.shared().isLimited();
+	}
+
+	final InFlightCalls inFlight() {
+		return this.limits.open();
 	}
 
 	@Override

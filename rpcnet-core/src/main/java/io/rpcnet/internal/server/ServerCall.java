@@ -32,6 +32,7 @@ import io.rpcnet.internal.contract.ResultStyle;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.server.limit.DecodedMemory;
+import io.rpcnet.internal.server.limit.OneWayBacklog;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.server.route.ServiceMethod;
@@ -73,6 +74,9 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 
 	/** Null unless the caller of a one-way call waits for its start. */
 	private @Nullable OneWayAnswer answer;
+
+	/** Null unless a backlog limits the start of a one-way handler. */
+	private volatile OneWayBacklog.@Nullable Turn turn;
 
 	private long deadline;
 
@@ -282,6 +286,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		giveBackSlot();
 		releaseMemoryIfDone();
 		leaveQueue(failure, cause, nanos);
+		endTurn();
 		if (this.context != null) {
 			InternalRpcContext.link(this.context, null);
 			if (this.limited && !isAbandoned()) {
@@ -359,6 +364,39 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	 */
 	@Nullable OneWayAnswer preventStart() {
 		return (this.answer != null && this.answer.preventStart() && this.answer.isAwaited()) ? this.answer : null;
+	}
+
+	/**
+	 * Enter the backlog of a one-way method, unless the call cannot be sent again or has
+	 * a deadline for its handler.
+	 * @return the turn to wait for, or null if the handler may start
+	 */
+	OneWayBacklog.@Nullable Turn enterBacklog() {
+		OneWayBacklog backlog = (this.answer != null && this.turn == null) ? serviceMethod().backlog() : null;
+		if (backlog == null || (this.limited && !limitsOnlyStart())) {
+			return null;
+		}
+		OneWayBacklog.Turn entered = backlog.enter(inFlight().drainTimeout());
+		this.turn = entered;
+		// end() writes and reads in the opposite order
+		if (hasEnded()) {
+			endTurn();
+		}
+		return entered.hasBegun() ? null : entered;
+	}
+
+	/**
+	 * Return whether a drain could not finish the handler, which another node can run.
+	 */
+	boolean isTooLateForBacklog() {
+		return this.turn != null && inFlight().isRejectingBacklog() && opened(this.answer).isAwaited();
+	}
+
+	private void endTurn() {
+		OneWayBacklog.Turn own = this.turn;
+		if (own != null) {
+			own.end(hasReadArguments());
+		}
 	}
 
 	/** Return a thread that may run the blocking handler, or null. */

@@ -12,7 +12,9 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.CallMono;
+import io.rpcnet.internal.server.limit.OneWayBacklog;
 import io.rpcnet.internal.thread.RpcScheduler;
+import io.rpcnet.internal.wire.BorrowedPayload;
 
 /**
  * A call with at most one result.
@@ -47,8 +49,33 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 
 	@Override
 	protected void begin(long now) {
+		OneWayBacklog.Turn turn = this.call.enterBacklog();
+		if (turn != null) {
+			BorrowedPayload.keep(this.payload);
+			turn.await(this::handleLater);
+		}
+		else if (isLarge(this.payload)) {
+			handleLater();
+		}
+		else {
+			invoke();
+		}
+	}
+
+	private void handleLater() {
 		if (isLarge(this.payload)) {
 			RpcScheduler.CALLS.get().schedule(this::handle);
+		}
+		else {
+			this.call.peer().loop().execute(this::handle);
+		}
+	}
+
+	private void invoke() {
+		if (this.call.isTooLateForBacklog()) {
+			this.call.recordHandlerRejected();
+			onError(new RpcException(RpcStatus.UNAVAILABLE,
+					"The node is draining and could not finish the call: call another node."));
 		}
 		else {
 			HandlerInvoker.invokeOnce(this.call, this.payload, this);
@@ -61,7 +88,7 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 				this.payload.release();
 			}
 			else {
-				HandlerInvoker.invokeOnce(this.call, this.payload, this);
+				invoke();
 			}
 		}
 		catch (Throwable ex) {

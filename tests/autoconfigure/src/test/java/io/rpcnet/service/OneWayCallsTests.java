@@ -237,6 +237,22 @@ class OneWayCallsTests {
 	}
 
 	@Test
+	void handlersThatQueueInTheApplicationStartNoFasterThanADrainCanFinishThem(CapturedOutput output) {
+		Sales sales = start("--rpcnet.lifecycle.drain-timeout=8s");
+		Service first = this.service;
+		IntStream.range(0, WINDOW).forEach((call) -> sales.print());
+		this.server.close();
+		assertThat(first.printed).hasValue(first.started.get()).hasValueLessThan(WINDOW);
+		this.server = this.nodes.start(Server.class);
+		this.service = this.server.getBean(Service.class);
+		this.service.release.countDown();
+		this.nodes.join("two", this.server, Map.of(), CONTRACT);
+		this.client.close();
+		awaitStarted(WINDOW - first.printed.get());
+		assertThat(output).doesNotContain("Dropped a one-way call");
+	}
+
+	@Test
 	@Tag("slow")
 	void whenTheCallsInTheWindowFindNoNodeThenFurtherCallsFailWithThatCause(CapturedOutput output) {
 		ConfigurableApplicationContext director = startDirector();
@@ -489,6 +505,9 @@ class OneWayCallsTests {
 		Mono<Void> holdLater(RpcContext context);
 
 		@RpcMethod(oneway = true)
+		void print();
+
+		@RpcMethod(oneway = true)
 		void fail();
 
 		@RpcMethod(oneway = true)
@@ -517,6 +536,9 @@ class OneWayCallsTests {
 		void holdLater() throws InterruptedException;
 
 		@RpcMethod(oneway = true)
+		Mono<Void> print();
+
+		@RpcMethod(oneway = true)
 		void fail();
 
 		@RpcMethod(oneway = true)
@@ -543,6 +565,20 @@ class OneWayCallsTests {
 		private final CompletableFuture<byte[]> stored = new CompletableFuture<>();
 
 		private final CountDownLatch release = new CountDownLatch(1);
+
+		private final AtomicInteger printed = new AtomicInteger();
+
+		private Mono<Void> printer = Mono.empty();
+
+		/** Prints one receipt after the other, slowly until the release. */
+		@Override
+		public synchronized Mono<Void> print() {
+			this.started.incrementAndGet();
+			this.printer = this.printer.then(Mono.delay(Duration.ofMillis(20 * this.release.getCount())))
+				.then()
+				.cache();
+			return this.printer.doOnSuccess((none) -> this.printed.incrementAndGet());
+		}
 
 		@Override
 		public void hold() throws InterruptedException {

@@ -1,11 +1,13 @@
 package io.rpcnet.internal.server.limit;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
@@ -32,6 +34,10 @@ public final class InFlightCalls {
 	private volatile boolean rejecting;
 
 	private volatile boolean rejectingOneWay;
+
+	private volatile boolean rejectingBacklog;
+
+	private volatile long drainTimeout;
 
 	private volatile @Nullable String refusal;
 
@@ -93,6 +99,25 @@ public final class InFlightCalls {
 		this.rejecting = true;
 	}
 
+	/** Set how long a drain waits for requests. */
+	public void setDrainTimeout(Duration timeout) {
+		this.drainTimeout = TimeUnit.NANOSECONDS.convert(timeout);
+	}
+
+	/** Return that time in nanoseconds. */
+	public long drainTimeout() {
+		return this.drainTimeout;
+	}
+
+	/** Start no more handlers in a {@link OneWayBacklog}: half of the drain is over. */
+	public void rejectBacklog() {
+		this.rejectingBacklog = true;
+	}
+
+	public boolean isRejectingBacklog() {
+		return this.rejectingBacklog;
+	}
+
 	/** Also reject the one-way calls that get an answer, because the drain is ending. */
 	public void rejectOneWay() {
 		this.rejectingOneWay = true;
@@ -104,6 +129,7 @@ public final class InFlightCalls {
 	public void acceptNew() {
 		this.rejecting = false;
 		this.rejectingOneWay = false;
+		this.rejectingBacklog = false;
 		this.draining = false;
 	}
 

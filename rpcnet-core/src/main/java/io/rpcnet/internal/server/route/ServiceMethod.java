@@ -42,7 +42,9 @@ import io.rpcnet.internal.security.AccessRule;
 import io.rpcnet.internal.server.limit.HandlerLimit;
 import io.rpcnet.internal.server.limit.HiddenQueue;
 import io.rpcnet.internal.server.limit.HiddenQueues;
+import io.rpcnet.internal.server.limit.OneWayBacklog;
 import io.rpcnet.internal.server.pool.HandlerExecutor;
+import io.rpcnet.internal.thread.RpcScheduler;
 
 /**
  * A method of a service, ready to be invoked. Its method handle is bound to the bean and
@@ -89,6 +91,8 @@ public final class ServiceMethod {
 	private volatile @Nullable HandlerLimit limit;
 
 	private volatile @Nullable HiddenQueue hiddenQueue;
+
+	private volatile @Nullable OneWayBacklog backlog;
 
 	private volatile @Nullable ArgumentValidator validator;
 
@@ -208,8 +212,7 @@ public final class ServiceMethod {
 	 * @param pooled whether blocking handlers run on the pool, which sees its own queue
 	 */
 	boolean mayHideQueue(boolean pooled) {
-		return this.method.interaction() == Interaction.REQUEST_RESPONSE
-				&& (this.method.result().style() != ResultStyle.PLAIN || (this.mayBlock && !pooled));
+		return this.method.result().style() != ResultStyle.PLAIN || (this.mayBlock && !pooled);
 	}
 
 	/** Return what watches for a queue inside the application, or null. */
@@ -217,8 +220,18 @@ public final class ServiceMethod {
 		return this.hiddenQueue;
 	}
 
+	/** Return what limits the running handlers of a one-way method, or null. */
+	public @Nullable OneWayBacklog backlog() {
+		return (this.limit == null) ? this.backlog : null;
+	}
+
 	void watchHiddenQueue(HiddenQueues node) {
-		this.hiddenQueue = new HiddenQueue(this.method.route(), node);
+		if (this.method.interaction() == Interaction.REQUEST_RESPONSE) {
+			this.hiddenQueue = new HiddenQueue(this.method.route(), node);
+		}
+		else if (this.method.interaction() == Interaction.FIRE_AND_FORGET) {
+			this.backlog = new OneWayBacklog(RpcScheduler.TIMERS::get, System::nanoTime);
+		}
 	}
 
 	void enforce(List<RequestParameter> parameters) {

@@ -72,6 +72,7 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 		this.node = node;
 		this.times = times;
 		this.phaseTimeout = phaseTimeout;
+		node.calls().setDrainTimeout(times.drainTimeout());
 		this.executor = new ScheduledThreadPoolExecutor(1, RpcThreads.ofStartingApplication().named("rpcnet-drain"));
 		this.executor.setKeepAliveTime(1, TimeUnit.SECONDS);
 		this.executor.allowCoreThreadTimeOut(true);
@@ -250,6 +251,9 @@ public final class CoordinatedDrain extends AbstractLifecycle implements RpcDrai
 			synchronized (CoordinatedDrain.this) {
 				if (!isCurrent()) {
 					return;
+				}
+				if (isLate(CoordinatedDrain.this.times.drainTimeout().dividedBy(2))) {
+					CoordinatedDrain.this.node.calls().rejectBacklog();
 				}
 				if (requestsLate || CoordinatedDrain.this.node.isIdle()) {
 					CoordinatedDrain.this.node.calls().rejectOneWay();
