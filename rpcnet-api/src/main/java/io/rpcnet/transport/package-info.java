@@ -53,22 +53,25 @@
  * {@code rpcnet.client.keepalive-max-lifetime}.</li>
  * </ul>
  * <p>
- * All payloads over 128 KB that a node receives or forwards share one budget. A request
- * counts until the node responds, and a response until it is sent. The application keeps
- * 40 MB of the heap, or half of a heap under 80 MB. The thresholds are fractions of the
- * remainder, and are low because a payload exists twice while it is passed on:
+ * The guide has a table of the memory that payloads may take. Its unit, a share, is a
+ * sixteenth of the heap after the first 40 MB, or of half of a heap under 80 MB. The
+ * limits are low because a payload exists twice while it is passed on. Requests and
+ * responses that arrive in fragments each have three thresholds:
  * <ul>
- * <li>Above 3/16, senders of large payloads are paused for up to 4 seconds at a time.
- * Smaller calls on the same connections continue.</li>
- * <li>Above 1/4, only one partly received payload may continue. Any other is rejected
- * when its next fragment arrives.</li>
- * <li>Above 5/16, all partly received payloads are rejected.</li>
+ * <li>Above 3 shares, their senders are paused for up to 4 seconds at a time. Smaller
+ * calls on the same connections continue.</li>
+ * <li>Above 4 shares, only one partly received payload may continue. Any other is
+ * rejected when its next fragment arrives.</li>
+ * <li>Above 5 shares, all partly received payloads are rejected.</li>
  * </ul>
  * <p>
- * Unsent responses and items count toward these thresholds only with their excess over
- * 1/4. All payloads together may fill 1/2. The unsent data of one connection may take
- * three quarters of what the others leave, and its further responses fail. Those of 4 KB
- * to 128 KB count while their client does not keep up, and fail only behind another
+ * For responses, requests count only with their excess over 3 shares, and at most with 2.
+ * The request of a stream counts until its first item, or for 10 seconds.
+ * <p>
+ * A call to a method that has had a response over 128 KB is rejected if large requests
+ * and unsent responses leave less of 8 shares than its connection has not sent, or less
+ * than one. That is checked on arrival, and again before a handler starts. Responses of 4
+ * KB to 128 KB count while their client does not keep up, and fail only behind another
  * megabyte of them.
  * <p>
  * When memory is low, payloads that have made no progress for one minute are also
@@ -95,10 +98,11 @@
  * Requests of 4 KB to 128 KB count by their size while they wait for a thread, and raw
  * bytes until their handler has returned. These may take another quarter of the heap.
  * <p>
- * To count what field initializers allocate, the node creates a few instances of each
- * class with a default constructor. The estimate omits what other constructors and custom
- * deserializers add, and the items that a handler collects or prefetches. Lite messages
- * of protobuf and custom formats are not counted.
+ * The estimate follows the size of references in the JVM, which is larger with ZGC and
+ * from a heap of 32 GB. To count what field initializers allocate, the node creates a few
+ * instances of each class with a default constructor. The estimate omits what other
+ * constructors and custom deserializers add, and the items that a handler collects or
+ * prefetches. Lite messages of protobuf and custom formats are not counted.
  * <h2 id="node-protocol">Protocol between nodes</h2>
  * <p>
  * The guide specifies the wire protocol for other RSocket implementations. RpcNet's own

@@ -69,7 +69,7 @@ class ArchitectureTests {
 			Set.of("balancer.discovery", "security.review", "security.introspection"),
 			Set.of("readiness", "schema", "dev"), Set.of("connection", "cluster"),
 			Set.of("connection.control", "cluster.metadata"), Set.of("frame", "gossip", "credentials"),
-			Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.shape"),
+			Set.of("memory"), Set.of("codec", "net", "security", "diagnosis"), Set.of("codec.shape"),
 			Set.of("codec.jackson", "call", "tls", "jwt"), Set.of("codec.jackson.time", "context"),
 			Set.of("codec.jackson.support", "contract"), Set.of("settings", "wire", "codec.stream", "thread"),
 			Set.of("cbor", "log", "lifecycle"));

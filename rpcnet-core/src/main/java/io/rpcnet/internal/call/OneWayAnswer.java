@@ -6,7 +6,6 @@ import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
-import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
@@ -19,7 +18,7 @@ import reactor.util.context.ContextView;
  * {@linkplain #preventStart() rejected}, but never both. So the caller may send a
  * rejected call again.
  */
-public final class OneWayAnswer implements CoreSubscriber<Void> {
+public final class OneWayAnswer implements CoreSubscriber<Object> {
 
 	private final AtomicReference<State> state = new AtomicReference<>(State.WAITING);
 
@@ -34,21 +33,13 @@ public final class OneWayAnswer implements CoreSubscriber<Void> {
 	}
 
 	/**
-	 * Run a one-way call when its answer is subscribed to.
-	 * @param call completes when the handler has ended
-	 * @return completes when the handler starts, and fails if the call ends before that
+	 * Create the answer of a call, which completes when the handler starts, and fails if
+	 * the call ends before that.
 	 */
-	public static Mono<Payload> to(Mono<Void> call) {
-		return new Mono<>() {
-
-			@Override
-			public void subscribe(CoreSubscriber<? super Payload> actual) {
-				OneWayAnswer answer = new OneWayAnswer(actual);
-				actual.onSubscribe(answer.new Waiting());
-				call.subscribe(answer);
-			}
-
-		};
+	public static OneWayAnswer to(CoreSubscriber<? super Payload> caller) {
+		OneWayAnswer answer = new OneWayAnswer(caller);
+		caller.onSubscribe(answer.new Waiting());
+		return answer;
 	}
 
 	/** Return the answer of a subscriber's call, or null if it gets none. */
@@ -86,7 +77,7 @@ public final class OneWayAnswer implements CoreSubscriber<Void> {
 	}
 
 	@Override
-	public void onNext(Void none) {
+	public void onNext(Object none) {
 	}
 
 	@Override

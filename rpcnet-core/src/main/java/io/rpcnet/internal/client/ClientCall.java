@@ -231,6 +231,13 @@ public final class ClientCall extends AbstractMonitoredCall implements RpcClient
 				: null;
 	}
 
+	/** Check that the caller of a forwarded call can be sent a response or an item. */
+	void requireRoomToForward(ByteBuf response) {
+		if (this.forwarded != null) {
+			this.forwarded.peer().requireRoom(response);
+		}
+	}
+
 	boolean isForwarded() {
 		return this.forwarded != null;
 	}

@@ -104,6 +104,7 @@ final class ClientPayloads {
 	 * @return the value, or null when the method has no result
 	 */
 	static @Nullable Object decode(ClientCall call, Payload response) {
+		call.requireRoomToForward(response.data());
 		call.recordResponse(response.data());
 		ValueCodec codec = call.clientMethod().codec().result();
 		try {

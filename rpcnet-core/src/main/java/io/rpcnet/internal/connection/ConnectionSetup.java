@@ -47,17 +47,19 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 	}
 
 	private Mono<RSocket> accept(ConnectionSetupPayload setup, ServerInstance instance) {
-		return Mono
-			.deferContextual((context) -> this.acceptor.accept(setup, context.get(RpcPeer.class)).map((handler) -> {
-				FrameConnection connection = context.get(FrameConnection.class);
-				connection.onOneWayDropped((reason) -> this.acceptor.oneWayDropped(context.get(RpcPeer.class), reason));
+		return Mono.deferContextual((context) -> {
+			FrameConnection connection = context.get(FrameConnection.class);
+			RpcPeer peer = context.get(RpcPeer.class).over(connection);
+			return this.acceptor.accept(setup, peer).map((handler) -> {
+				connection.onOneWayDropped((reason) -> this.acceptor.oneWayDropped(peer, reason));
 				connection.receipts().start();
 				follow(setup, connection, context.getOrDefault(DirectorLink.class, null));
 				if (ServerInstance.isRequested(setup.sliceMetadata())) {
 					ControlFrames.push(connection, instance.encode());
 				}
 				return responder(handler, connection);
-			}));
+			});
+		});
 	}
 
 	private void follow(ConnectionSetupPayload setup, FrameConnection connection, @Nullable DirectorLink link) {
@@ -81,7 +83,7 @@ record ConnectionSetup(ConnectionAcceptor acceptor, ListenerLimits limits, Drain
 		ResponderRSocket responder = new ResponderRSocket(handler, connection);
 		int fragment = this.limits.frames().fragmentSize();
 		connection.dispatcher()
-			.handleStreams(new RequestResponseResponder(connection.sender(), responder::respond, fragment));
+			.handleStreams(new RequestResponseResponder(connection.sender(), handler::requestResponse, fragment));
 		return responder;
 	}
 

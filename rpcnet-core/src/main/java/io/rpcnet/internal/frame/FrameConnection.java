@@ -34,6 +34,8 @@ import io.rpcnet.RpcException;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Arrivals;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.tls.TlsFailures;
 import io.rpcnet.internal.wire.FrameAllocator;
@@ -52,13 +54,16 @@ import io.rpcnet.internal.wire.FrameAllocator;
  *
  * @see "RSocket protocol 1.0, Framing Protocol"
  */
-public final class FrameConnection extends ChannelInboundHandlerAdapter implements DuplexConnection {
+public final class FrameConnection extends ChannelInboundHandlerAdapter implements DuplexConnection, RpcPeer.Link {
 
 	private static final Logger logger = LoggerFactory.getLogger(FrameConnection.class);
 
 	private final Channel channel;
 
-	private final PayloadMemory memory;
+	private final Arrivals memory;
+
+	/** Null on a client, whose requests are counted where they come from. */
+	private final @Nullable UnsentResponses responses;
 
 	private final StreamTable streams;
 
@@ -96,21 +101,21 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 	}
 
 	public FrameConnection(Channel channel, FrameLimits limits, WarningThrottle warnings) {
-		this(channel, limits, warnings, System::nanoTime, PayloadMemory.OF_PROCESS);
+		this(channel, limits, warnings, System::nanoTime, MemoryBudget.OF_PROCESS);
 	}
 
 	FrameConnection(Channel channel, FrameLimits limits, WarningThrottle warnings, LongSupplier clock,
-			PayloadMemory memory) {
+			MemoryBudget memory) {
 		this.channel = channel;
 		this.warnings = warnings;
 		this.ofClient = limits.areOfClient();
-		this.memory = memory;
+		this.memory = this.ofClient ? memory.responses() : memory.requests();
+		this.responses = this.ofClient ? null : new UnsentResponses(memory);
 		this.streams = new StreamTable(this, this.ofClient);
 		this.dispatcher = new FrameDispatcher(this, this.streams, this.ofClient);
 		this.limits = new InboundLimits(this, this.streams, limits);
 		this.reader = new FrameReader(this, limits.maxFrame(), this.limits, this.streams);
-		this.sender = new FrameSender(channel, this.streams, limits, clock,
-				this.ofClient ? null : new UnsentResponses(memory, this::responseRefused), this::listen);
+		this.sender = new FrameSender(channel, this.streams, limits, clock, this.responses, this::listen);
 		this.receipts = new Receipts(this, clock);
 	}
 
@@ -146,20 +151,27 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		this.oneWayListener = listener;
 	}
 
-	private void responseRefused() {
+	@Override
+	public long unsent() {
+		return (this.responses != null) ? this.responses.bytes() : 0;
+	}
+
+	@Override
+	public boolean admitsResponse(int size) {
+		if (size <= MemoryBudget.UNCOUNTED || this.responses == null || this.responses.admit(size, this.sender)) {
+			return true;
+		}
 		this.warnings.warn("Dropping a response to {}: {}", remoteAddress(),
 				"no memory is left, because callers read too slowly, or the heap is too small for their calls");
+		return false;
 	}
 
 	void oneWayDropped(RpcException reason) {
 		this.oneWayListener.accept(reason);
 	}
 
-	/**
-	 * Return the memory for payloads, which all connections share.
-	 * @return the memory
-	 */
-	public PayloadMemory memory() {
+	/** Return the memory for arriving payloads, which connections share. */
+	Arrivals memory() {
 		return this.memory;
 	}
 
@@ -306,7 +318,7 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 		return this.receiving && this.channel.isActive();
 	}
 
-	/** Record that the peer makes one-way calls, whose answers it must receive. */
+	@Override
 	public void recordOneWayCall() {
 		// Read first, as writing a volatile field costs more
 		if (!this.hasOneWayCalls) {

@@ -262,4 +262,9 @@ public final class FrameDispatcher {
 		this.streams.close();
 	}
 
+	/** Return whether the handler awaits the response on a stream of this side. */
+	boolean awaits(int streamId) {
+		return this.ofClient && this.handler != null && this.handler.takes(streamId);
+	}
+
 }

@@ -13,7 +13,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.ChannelPromise;
-import io.rsocket.RSocketErrorException;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
@@ -432,22 +431,7 @@ public final class FrameSender {
 		return (buffer != null) ? buffer.totalPendingWriteBytes() : 0;
 	}
 
-	/**
-	 * Check that there is memory to queue a response or an item. May be called on any
-	 * thread.
-	 * @return the failure to send instead, or null if there is
-	 */
-	public @Nullable RSocketErrorException refusal(int size) {
-		if (size <= FrameLimits.COPY_LIMIT || this.responses == null) {
-			return null;
-		}
-		if (isOnLoop()) {
-			countChannel();
-		}
-		return this.responses.refusal(size);
-	}
-
-	private void countChannel() {
+	void countChannel() {
 		if (this.responses != null) {
 			this.responses.setInChannel((this.channel.isWritable() || !this.channel.isActive()) ? 0 : inChannel());
 		}

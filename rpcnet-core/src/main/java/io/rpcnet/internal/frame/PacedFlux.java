@@ -172,13 +172,6 @@ public final class PacedFlux extends FluxOperator<Payload, Payload> {
 		@Override
 		public void onNext(Payload payload) {
 			int size = payload.data().readableBytes();
-			Throwable refusal = this.sender.refusal(size);
-			if (refusal != null && !this.ended) {
-				payload.release();
-				cancel();
-				super.onError(refusal);
-				return;
-			}
 			boolean first = !this.measured;
 			// Read first, as writing a volatile field costs more
 			if (first || size != this.itemSize) {

@@ -232,12 +232,6 @@ public final class RequestResponseResponder implements StreamHandler {
 		}
 
 		private void write(ByteBuf data) {
-			Throwable refusal = RequestResponseResponder.this.sender.refusal(data.readableBytes());
-			if (refusal != null) {
-				RequestResponseResponder.this.sender
-					.append(ErrorFrameCodec.encode(FrameAllocator.INSTANCE, this.streamId, refusal));
-				return;
-			}
 			int longest = RequestResponseResponder.this.longestBody;
 			if (data.readableBytes() <= longest) {
 				RequestResponseResponder.this.sender.append(this.streamId, FrameShape.RESPONSE, null, data);

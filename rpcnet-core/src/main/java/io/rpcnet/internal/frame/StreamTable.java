@@ -1,6 +1,5 @@
 package io.rpcnet.internal.frame;
 
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,16 +14,14 @@ import io.rsocket.frame.FrameType;
 import io.rsocket.frame.PayloadFrameCodec;
 import org.jspecify.annotations.Nullable;
 
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 import io.rpcnet.internal.wire.FrameAllocator;
 
 /**
- * The streams of one connection: which are open, which this side has ended, and which
- * payloads have arrived in part. Used on the event loop only.
+ * The streams of one connection: which are open, and which payloads have arrived in part.
+ * Used on the event loop only.
  */
 final class StreamTable {
-
-	/** The peer may still be sending fragments on this many ended streams. */
-	private static final int REMEMBERED = 128;
 
 	/** Memory that a fragment takes beside its bytes. */
 	private static final int FRAGMENT_OVERHEAD = 128;
@@ -44,19 +41,22 @@ final class StreamTable {
 	/** Payloads of which the last fragment has not arrived, by stream id. */
 	private final IntObjectHashMap<Reassembly> partial = new IntObjectHashMap<>();
 
-	/** The streams that this side ended last, as a ring buffer. */
-	private int @Nullable [] ended;
-
-	private int oldestEnded;
+	/**
+	 * The types of this side's requests that await responses, other than those that a
+	 * {@link StreamHandler} handles.
+	 */
+	private final IntObjectHashMap<FrameType> local = new IntObjectHashMap<>(2);
 
 	/** How many of the partial payloads are rejected. */
 	private int rejected;
 
-	private long held;
+	/** The memory of the partial payloads. */
+	private final Reservation held;
 
 	StreamTable(FrameConnection connection, boolean ofClient) {
 		this.connection = connection;
 		this.order = new StreamOrder(ofClient);
+		this.held = connection.memory().reserve();
 	}
 
 	StreamOrder order() {
@@ -74,7 +74,7 @@ final class StreamTable {
 	 * Return the memory that partial payloads take, in bytes.
 	 */
 	long held() {
-		return this.held;
+		return this.held.bytes();
 	}
 
 	boolean hasPartial() {
@@ -141,7 +141,8 @@ final class StreamTable {
 	 * Return whether the receiver of a stream still wants items.
 	 */
 	boolean wantsItems(int streamId) {
-		return isLocal(streamId) ? !isEnded(streamId) : this.remote.takesItems(streamId);
+		return isLocal(streamId) ? this.local.containsKey(streamId) || this.connection.dispatcher().awaits(streamId)
+				: this.remote.takesItems(streamId);
 	}
 
 	/**
@@ -151,6 +152,14 @@ final class StreamTable {
 		if (streamId != 0 && !isLocal(streamId)) {
 			this.remote.received(streamId, type, flags);
 		}
+		else if (type == FrameType.ERROR || (type == FrameType.PAYLOAD && isLastResponse(streamId, flags))) {
+			this.local.remove(streamId);
+		}
+	}
+
+	private boolean isLastResponse(int streamId, int flags) {
+		return (flags & FrameHeaderCodec.FLAGS_C) != 0
+				|| ((flags & FrameHeaderCodec.FLAGS_F) == 0 && this.local.get(streamId) == FrameType.REQUEST_RESPONSE);
 	}
 
 	/**
@@ -185,8 +194,7 @@ final class StreamTable {
 	void add(Reassembly payload, int metadata, int data, int length) {
 		int cost = length + FRAGMENT_OVERHEAD;
 		payload.add(metadata, data, cost);
-		this.held += cost;
-		this.connection.memory().addPartial(cost);
+		this.held.add(cost);
 	}
 
 	/**
@@ -210,8 +218,7 @@ final class StreamTable {
 	}
 
 	private void release(Reassembly payload) {
-		this.held -= payload.held();
-		this.connection.memory().addPartial(-payload.held());
+		this.held.add(-payload.held());
 		this.connection.memory().end(payload);
 	}
 
@@ -229,6 +236,7 @@ final class StreamTable {
 	 */
 	void end(int streamId) {
 		forget(streamId);
+		this.local.remove(streamId);
 		this.remote.end(streamId, RemoteStreams.BOTH);
 	}
 
@@ -242,14 +250,14 @@ final class StreamTable {
 		int type = typeAndFlags >> FrameShape.TYPE_SHIFT;
 		boolean error = type == FrameType.ERROR.getEncodedType();
 		boolean cancel = type == FrameType.CANCEL.getEncodedType();
-		if (isLocal(streamId)) {
-			if (error || cancel) {
-				forget(streamId);
-				remember(streamId);
-			}
-		}
-		else if (error) {
+		if (error || (cancel && isLocal(streamId))) {
 			end(streamId);
+		}
+		else if (isLocal(streamId)) {
+			FrameType opened = FrameShape.type(typeAndFlags);
+			if (opened != null && opened.isRequestType() && opened != FrameType.REQUEST_FNF) {
+				this.local.put(streamId, opened);
+			}
 		}
 		else if (cancel) {
 			this.connection.execute(() -> endItems(streamId));
@@ -271,18 +279,6 @@ final class StreamTable {
 				.deliver(PayloadFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, false, true, null,
 						Unpooled.EMPTY_BUFFER));
 		}
-	}
-
-	private void remember(int streamId) {
-		if (this.ended == null) {
-			this.ended = new int[REMEMBERED];
-		}
-		this.ended[this.oldestEnded] = streamId;
-		this.oldestEnded = (this.oldestEnded + 1) % REMEMBERED;
-	}
-
-	private boolean isEnded(int streamId) {
-		return this.ended != null && Arrays.stream(this.ended).anyMatch((ended) -> ended == streamId);
 	}
 
 }

@@ -1,42 +1,37 @@
 package io.rpcnet.internal.frame;
 
-import io.rsocket.RSocketErrorException;
-import org.jspecify.annotations.Nullable;
-
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Account;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 
 /**
- * Counts what one connection of a server has not sent toward the {@link PayloadMemory},
+ * Counts what one connection of a server has not sent toward the {@link MemoryBudget},
  * and refuses further responses when that is full. To stop reading is not enough: one
  * read may contain hundreds of requests, and handlers that have started still respond.
- * Counts on the event loop only.
  */
 final class UnsentResponses {
 
 	/** Responses in one frame pass the fragments, and can always wait up to this size. */
 	private static final int SMALL_BACKLOG = 1024 * 1024;
 
-	private final PayloadMemory memory;
+	private final MemoryBudget budget;
 
-	private final Runnable listener;
-
-	private volatile long bytes;
+	private final Reservation memory;
 
 	private volatile long inChannel;
 
-	/**
-	 * Create the count of a connection.
-	 * @param listener called for each response that is refused, on any thread
-	 */
-	UnsentResponses(PayloadMemory memory, Runnable listener) {
-		this.memory = memory;
-		this.listener = listener;
+	UnsentResponses(MemoryBudget budget) {
+		this.budget = budget;
+		this.memory = budget.reserve(Account.UNSENT_RESPONSES, 0);
+	}
+
+	long bytes() {
+		return this.memory.bytes();
 	}
 
 	/** Record that more bytes are queued, or fewer if negative. */
 	void add(long change) {
-		this.bytes += change;
-		this.memory.addUnsent(change);
+		this.memory.add(change);
 	}
 
 	/** Record how many bytes wait in the channel for the peer to read. */
@@ -48,17 +43,21 @@ final class UnsentResponses {
 		}
 	}
 
-	/** Return the failure to send instead of a response, or null if there is room. */
-	@Nullable RSocketErrorException refusal(int size) {
-		if ((size <= FrameLimits.FRAGMENT_SIZE && this.inChannel <= SMALL_BACKLOG)
-				|| this.memory.hasRoomForResponse(this.bytes)) {
-			return null;
+	/** Return whether there is room for a response. May be called on any thread. */
+	synchronized boolean admit(int size, FrameSender sender) {
+		if (sender.isOnLoop()) {
+			sender.countChannel();
 		}
-		this.listener.run();
-		return WireErrors.encode(WireErrors.droppedResponse(
-				"The node has executed the call, but has no memory left for the response, because earlier ones are "
-						+ "still unsent: request fewer at a time, or increase its heap."),
-				null);
+		boolean small = size <= FrameLimits.FRAGMENT_SIZE;
+		if (!(small && this.inChannel <= SMALL_BACKLOG) && !this.budget.hasRoomForResponse(bytes())) {
+			return false;
+		}
+		if (!small && !sender.isOnLoop()) {
+			// Other threads must see it before the event loop has queued it
+			add(size);
+			sender.execute(() -> add(-size));
+		}
+		return true;
 	}
 
 }

@@ -13,8 +13,7 @@ import io.rpcnet.RpcException;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.MethodCodec;
 import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.server.limit.DecodedMemory;
-import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.OwnedPayload;
 
@@ -44,7 +43,7 @@ final class CallArguments {
 		ContractMethod method = call.serviceMethod().contractMethod();
 		@Nullable Object[] arguments = new Object[method.javaMethod().getParameterCount()];
 		try {
-			Reservation memory = reserve(call, values);
+			Reservation memory = call.admitArguments(values);
 			call.codec().arguments().decode(values, call.argumentForm(), arguments);
 			if (memory != null) {
 				memory.decoded();
@@ -65,20 +64,6 @@ final class CallArguments {
 					: null;
 		}
 		return arguments;
-	}
-
-	private static @Nullable Reservation reserve(ServerCall call, ByteBuf values) {
-		ValueCodec codec = call.codec().arguments().codecOf(values, call.argumentForm());
-		if (codec == null || !DecodedMemory.counts(codec, values)) {
-			return null;
-		}
-		Reservation memory = DecodedMemory.OF_PROCESS.tryReserve(codec, values);
-		if (memory == null) {
-			call.recordArgumentsRejected();
-			throw DecodedMemory.exhausted();
-		}
-		call.holdArguments(memory);
-		return memory;
 	}
 
 	/**
@@ -128,7 +113,19 @@ final class CallArguments {
 		}
 		ByteBuf data = (result instanceof ScopedHandler.Encoded encoded) ? encoded.data()
 				: encodeValue(call, results, result);
-		return OwnedPayload.of(call.recordResponse(data));
+		return OwnedPayload.of(admitResponse(call, data));
+	}
+
+	/** Count a response or an item, or release it and fail if there is no room for it. */
+	static ByteBuf admitResponse(ServerCall call, ByteBuf data) {
+		try {
+			call.peer().requireRoom(data);
+		}
+		catch (RpcException ex) {
+			data.release();
+			throw ex;
+		}
+		return call.recordResponse(data);
 	}
 
 	@SuppressWarnings("try")

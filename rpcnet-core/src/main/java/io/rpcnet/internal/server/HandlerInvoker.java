@@ -10,7 +10,6 @@ import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Operators;
-import reactor.util.context.Context;
 
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
@@ -40,7 +39,7 @@ final class HandlerInvoker {
 	 */
 	static void invokeOnce(ServerCall call, Payload payload, CoreSubscriber<Object> subscriber) {
 		call.recordInvocation();
-		RpcException rejection = call.takeSlotAndEnterQueue();
+		RpcException rejection = call.admitHandler(true);
 		if (rejection != null) {
 			// An interceptor may try again with the same payload
 			if (!call.isIntercepted()) {
@@ -70,8 +69,7 @@ final class HandlerInvoker {
 		call.recordInvocation();
 		return (call.serviceMethod().limit() == null) ? admittedResults(call, arguments)
 				: Publishers.defer((subscriber) -> {
-					Context context = subscriber.currentContext();
-					RpcException rejection = call.takeSlot();
+					RpcException rejection = call.admitHandler(false);
 					return (rejection != null) ? Flux.error(rejection) : admittedResults(call, arguments);
 				});
 	}

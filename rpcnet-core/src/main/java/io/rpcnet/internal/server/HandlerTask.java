@@ -11,7 +11,7 @@ import reactor.core.Disposable;
 import reactor.core.publisher.MonoSink;
 
 import io.rpcnet.RpcContext;
-import io.rpcnet.internal.server.QueuedCall.HandlerEnd;
+import io.rpcnet.internal.server.ServerCall.HandlerEnd;
 import io.rpcnet.internal.server.pool.PoolTask;
 import io.rpcnet.internal.server.route.ServiceMethod;
 
@@ -92,14 +92,14 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 			scheduled.dispose();
 			return;
 		}
-		// Take the slots first, because the handler may return at any time
-		HandlerEnd held = this.call.holdSlots();
+		// First, because the handler may return at any time
+		HandlerEnd held = this.call.outliveCall();
 		this.cancellation = new Cancellation(held, System.nanoTime());
 		if (!compareAndSet(RUNNING, CANCELLED)) {
 			held.release(null);
 		}
 		else if (this.call.serviceMethod().isInterruptedOnCancel()) {
-			this.call.interrupt(scheduled);
+			this.call.inFlight().interrupt(scheduled::dispose);
 		}
 	}
 
@@ -125,12 +125,17 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 			if (compareAndSet(QUEUED, DONE)) {
 				this.sink.error(this.call.deadlineExceeded());
 			}
+			return;
 		}
-		else if (compareAndSet(QUEUED, RUNNING)) {
-			this.call.recordTaskStarted();
+		// First, because the call may be cancelled at any time
+		this.call.permits().handlerStarted();
+		if (compareAndSet(QUEUED, RUNNING)) {
 			this.thread = Thread.currentThread();
-			this.call.track(this);
+			this.call.recordTaskStarted(this);
 			invoke();
+		}
+		else {
+			this.call.permits().handlerReturned();
 		}
 	}
 
@@ -167,7 +172,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 
 	private void finish(@Nullable Object result, @Nullable Throwable failure) {
 		this.thread = null;
-		this.call.releaseMemoryIfDone();
+		this.call.permits().handlerReturned();
 		// beginWait() writes and reads in the opposite order
 		if (this.nested >= 0) {
 			endWaits(Integer.MAX_VALUE);
@@ -231,7 +236,7 @@ final class HandlerTask extends AtomicInteger implements Runnable, PoolTask.Shed
 	/**
 	 * The cancellation of a running handler. Separate, so that other tasks stay small.
 	 *
-	 * @param end frees the slots of the handler
+	 * @param end lets a drain continue
 	 * @param nanos the time of the cancellation
 	 */
 	private record Cancellation(HandlerEnd end, long nanos) {

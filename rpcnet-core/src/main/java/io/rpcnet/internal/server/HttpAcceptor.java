@@ -5,19 +5,13 @@ import java.net.SocketAddress;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
-import reactor.core.publisher.Flux;
-import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.codec.PayloadCodecs;
-import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.security.Caller;
 import io.rpcnet.internal.security.RejectedCall;
-import io.rpcnet.internal.server.limit.ConnectionCalls;
-import io.rpcnet.internal.server.limit.LimitedRSocket;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.thread.RpcScheduler;
@@ -37,50 +31,23 @@ public final class HttpAcceptor {
 
 	private final RequestLimits.Connection limits;
 
-	private final ConnectionCalls calls;
-
 	private final Callers.Connection counter;
 
 	public HttpAcceptor(ServerRuntime runtime, RequestLimits limits) {
 		this.runtime = runtime;
 		this.limits = limits.connect();
-		this.calls = this.limits.open().connect();
 		this.counter = runtime.callers().connect(CALLER_NAME, null);
 	}
 
 	/**
-	 * Make a call with at most one response.
+	 * Return the responder of one request. Its failures are the errors that RSocket would
+	 * send. When a drain cuts a stream, the error may be signalled concurrently with an
+	 * item.
 	 * @param caller the caller if it is already authenticated, or null
 	 * @param thread a thread that may run a blocking handler, or null
-	 * @return the response, or the error that RSocket would send
 	 */
-	public Mono<Payload> requestResponse(SocketAddress peer, @Nullable Caller caller, Payload request,
-			@Nullable LentThread thread) {
-		return limited(peer, new CallOrigin(caller, thread)).requestResponse(request);
-	}
-
-	/**
-	 * Make a call with a response stream.
-	 * @param caller the caller if it is already authenticated, or null
-	 * @return the items, or the error that RSocket would send. When a drain cuts the
-	 * stream, the error may be signalled concurrently with an item
-	 */
-	public Flux<Payload> requestStream(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return limited(peer, new CallOrigin(caller, null)).requestStream(request);
-	}
-
-	/**
-	 * Make a one-way call. Cancelling the result does not cancel the call. The call
-	 * outlives its request, so it gets only the thread-locals in the subscriber's
-	 * context.
-	 * @param caller the caller if it is already authenticated, or null
-	 * @return completes when the handler is about to be invoked. Fails if the call is
-	 * rejected before that
-	 */
-	public Mono<Void> fireAndForget(SocketAddress peer, @Nullable Caller caller, Payload request) {
-		return OneWayAnswer.to(limited(peer, new CallOrigin(caller, null)).fireAndForget(request))
-			.then()
-			.contextWrite(ThreadLocals::of);
+	public RSocket open(SocketAddress peer, RpcPeer.Link link, @Nullable Caller caller, @Nullable LentThread thread) {
+		return responder(peer, link, new CallOrigin(caller, thread));
 	}
 
 	/**
@@ -94,21 +61,15 @@ public final class HttpAcceptor {
 					failure.status(), String.valueOf(failure.getMessage()), true);
 			this.runtime.rejections().forEach((listener) -> listener.rejected(rejected));
 		}
-		responder(peer, new CallOrigin(null, null)).reject(request, failure);
-		request.release();
-	}
-
-	private RSocket limited(SocketAddress peer, CallOrigin origin) {
-		RpcResponder responder = responder(peer, origin);
-		return new LimitedRSocket(responder, this.limits, this.calls, responder);
+		responder(peer, RpcPeer.Link.NONE, new CallOrigin(null, null)).reportRejection(request, failure);
 	}
 
 	// A responder that serves one call needs no event loop to confine its state, but its
 	// handler must not run on the thread that has verified a token
-	private RpcResponder responder(SocketAddress address, CallOrigin origin) {
+	private RpcResponder responder(SocketAddress address, RpcPeer.Link link, CallOrigin origin) {
 		return new RpcResponder(
 				this.runtime, new RpcPeer(address, null, (task) -> RpcScheduler.CALLS.get().schedule(task),
-						this.counter.name(), false, false),
+						this.counter.name(), false, false, link),
 				PayloadCodecs.JSON, null, origin, this.counter, this.limits);
 	}
 

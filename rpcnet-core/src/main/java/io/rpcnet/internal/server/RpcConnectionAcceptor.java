@@ -52,9 +52,8 @@ public record RpcConnectionAcceptor(ServerRuntime runtime,
 		String mimeType = setup.dataMimeType().toLowerCase(Locale.ROOT);
 		RequestLimits.Connection connection = this.limits.connect(NodeReadiness.isRequested(setup.sliceMetadata()));
 		Callers.Connection caller = caller(setup, peer);
-		RpcResponder responder = new RpcResponder(this.runtime, peer.named((caller != null) ? caller.name() : null),
-				mimeType, token(setup), CallOrigin.RSOCKET, caller, connection);
-		return Mono.just(connection.limit(responder, responder));
+		return Mono.just(new RpcResponder(this.runtime, peer.named((caller != null) ? caller.name() : null), mimeType,
+				token(setup), CallOrigin.RSOCKET, caller, connection));
 	}
 
 	@Override

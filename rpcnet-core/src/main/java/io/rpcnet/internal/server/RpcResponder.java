@@ -4,10 +4,11 @@ import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
+import reactor.core.CorePublisher;
 import reactor.core.CoreSubscriber;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
-import reactor.core.publisher.Signal;
+import reactor.core.publisher.Operators;
 
 import io.rpcnet.CallLabels;
 import io.rpcnet.RpcException;
@@ -15,12 +16,18 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.RouteForwarder;
 import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.contract.Contract;
 import io.rpcnet.internal.contract.Interaction;
-import io.rpcnet.internal.server.limit.LimitedRSocket;
+import io.rpcnet.internal.contract.RouteParts;
+import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.server.limit.InFlightCall;
+import io.rpcnet.internal.server.limit.InFlightCalls;
+import io.rpcnet.internal.server.limit.Permits;
 import io.rpcnet.internal.server.limit.RequestLimits;
 import io.rpcnet.internal.wire.BearerToken;
 import io.rpcnet.internal.wire.BorrowedPayload;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.NotExecutedException;
 
 /**
  * Handles the requests of one connection, on its event loop.
@@ -29,7 +36,7 @@ import io.rpcnet.internal.wire.CallMetadata;
  * request is rejected. If the call is cancelled before its thread starts, the garbage
  * collector takes them. Response payloads belong to RSocket.
  */
-final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
+final class RpcResponder implements RSocket {
 
 	private final ServerRuntime runtime;
 
@@ -61,160 +68,192 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 		this.limits = limits;
 	}
 
+	@Override
+	public Mono<Void> fireAndForget(Payload payload) {
+		return single(Interaction.FIRE_AND_FORGET, payload).onErrorComplete().then();
+	}
+
+	@Override
+	public Mono<Payload> requestResponse(Payload payload) {
+		return single(Interaction.REQUEST_RESPONSE, payload);
+	}
+
+	private Mono<Payload> single(Interaction sent, Payload payload) {
+		return new Mono<>() {
+			@Override
+			public void subscribe(CoreSubscriber<? super Payload> actual) {
+				open(sent, payload, null, actual);
+			}
+		};
+	}
+
+	@Override
+	public Flux<Payload> requestStream(Payload payload) {
+		return many(Interaction.REQUEST_STREAM, payload, null);
+	}
+
+	@Override
+	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
+		return Flux.from(payloads).switchOnFirst((signal, all) -> {
+			Payload first = signal.get();
+			return (first != null) ? many(Interaction.REQUEST_CHANNEL, first, all) : all;
+		}).contextWrite(ServerFailures::logDroppedErrors);
+	}
+
+	private Flux<Payload> many(Interaction sent, Payload first, @Nullable Flux<Payload> channel) {
+		return new Flux<>() {
+			@Override
+			public void subscribe(CoreSubscriber<? super Payload> actual) {
+				open(sent, first, channel, actual);
+			}
+		};
+	}
+
+	/**
+	 * Open a call of any kind, from any entry.
+	 * @param channel all payloads of a channel, or null if the request has only the first
+	 */
+	private void open(Interaction sent, Payload first, @Nullable Flux<Payload> channel,
+			CoreSubscriber<? super Payload> caller) {
+		ServerCall call = newCall();
+		CoreSubscriber<? super Payload> actual = caller;
+		Interaction kind = sent;
+		InFlightCall inFlight;
+		try {
+			if (sent == Interaction.FIRE_AND_FORGET) {
+				call.markOneWay(null);
+			}
+			CallMetadata request = read(call, first);
+			if (sent == Interaction.REQUEST_RESPONSE && request.oneWay()) {
+				this.peer.link().recordOneWayCall();
+				kind = Interaction.FIRE_AND_FORGET;
+				OneWayAnswer answer = OneWayAnswer.to(caller);
+				call.markOneWay(answer);
+				actual = answer;
+			}
+			inFlight = arrive(call, kind, first, actual);
+		}
+		catch (Throwable ex) {
+			call.identify();
+			Operators.error(actual, reject(call, first, ex));
+			return;
+		}
+		// With a Publisher, automatic propagation would restore thread-locals for each
+		// signal
+		CorePublisher<Payload> responses;
+		try {
+			// Spring Security relies on a hook on the last operator
+			responses = Operators.onLastAssembly(responses(call, kind, first, channel));
+		}
+		catch (Throwable ex) {
+			Operators.error(inFlight, ex);
+			return;
+		}
+		responses.subscribe(inFlight);
+	}
+
 	private ServerCall newCall() {
-		return newCall(this.limits);
-	}
-
-	private ServerCall newOneWayCall(@Nullable OneWayAnswer answer) {
-		return newCall(this.limits.ofOneWayCall()).asOneWay(answer);
-	}
-
-	private ServerCall newCall(RequestLimits.Connection applied) {
 		// Operators of earlier handlers may have left keys on this event loop. Those on
 		// the thread of an HTTP request belong to its filters
 		if (this.admission.origin() == CallOrigin.RSOCKET) {
 			CallLabels.clearMdc();
 		}
-		return new ServerCall(this.runtime, this.peer, this.admission, applied);
+		return new ServerCall(this.runtime, this.peer, this.admission, new Permits(this.limits));
 	}
 
-	@Override
-	public Throwable reject(@Nullable Payload payload, RpcException failure) {
-		return ServerFailures.fail(identify(payload), failure);
-	}
-
-	@Override
-	public void drop(Payload payload, RpcException failure) {
-		ServerFailures.fail(identify(payload).asOneWay(null), failure);
-	}
-
-	/** Create a call that is rejected, reading no more than its metadata. */
-	private ServerCall identify(@Nullable Payload payload) {
-		ServerCall call = newCall();
-		if (payload != null) {
-			call.identify(payload);
-		}
-		if (this.caller != null) {
-			this.caller.count(call.route());
-		}
-		return call;
-	}
-
-	@Override
-	public Mono<Void> fireAndForget(Payload payload) {
-		return new Mono<>() {
-
-			@Override
-			public void subscribe(CoreSubscriber<? super Void> actual) {
-				OneWayAnswer answer = OneWayAnswer.of(actual.currentContext());
-				Mono<Void> handled = handleOneWay(newOneWayCall(answer), payload);
-				((answer != null) ? handled : handled.onErrorComplete()).subscribe(actual);
-			}
-
-		};
-	}
-
-	private Mono<Void> handleOneWay(ServerCall call, Payload payload) {
-		try {
-			RSocket other = otherReceiver(call, payload);
-			if (other != null) {
-				return other.fireAndForget(payload);
-			}
-			Mono<Void> pending = open(call, payload, Interaction.FIRE_AND_FORGET);
-			return (pending != null) ? pending.then(Mono.defer(() -> ServerCallMono.fireAndForget(call, payload)))
-					: ServerCallMono.fireAndForget(call, payload);
-		}
-		catch (Throwable ex) {
-			return Mono.error(reject(call, payload, ex));
-		}
-	}
-
-	@Override
-	public Mono<Payload> requestResponse(Payload payload) {
-		ServerCall call = newCall();
-		try {
-			RSocket other = otherReceiver(call, payload);
-			if (other != null) {
-				return other.requestResponse(payload);
-			}
-			Mono<Void> pending = open(call, payload, Interaction.REQUEST_RESPONSE);
-			return (pending != null) ? pending.then(Mono.defer(() -> ServerCallMono.requestResponse(call, payload)))
-					: ServerCallMono.requestResponse(call, payload);
-		}
-		catch (Throwable ex) {
-			return Mono.error(reject(call, payload, ex));
-		}
-	}
-
-	@Override
-	public Flux<Payload> requestStream(Payload payload) {
-		return respondWithStream(payload, null);
-	}
-
-	@Override
-	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
-		return Flux.from(payloads).switchOnFirst(this::respondToChannel).contextWrite(ServerFailures::logDroppedErrors);
-	}
-
-	private Publisher<Payload> respondToChannel(Signal<? extends Payload> signal, Flux<Payload> payloads) {
-		Payload first = signal.get();
-		return (first != null) ? respondWithStream(first, payloads) : payloads;
-	}
-
-	/**
-	 * Handle a call with many results.
-	 * @param channel all payloads of a channel, or null if the request has only the first
-	 */
-	private Flux<Payload> respondWithStream(Payload first, @Nullable Flux<Payload> channel) {
-		ServerCall call = newCall();
-		try {
-			RSocket other = otherReceiver(call, first);
-			if (other != null) {
-				return (channel != null) ? other.requestChannel(channel) : other.requestStream(first);
-			}
-			Mono<Void> pending = open(call, first,
-					(channel != null) ? Interaction.REQUEST_CHANNEL : Interaction.REQUEST_STREAM);
-			return (pending != null) ? pending.thenMany(Flux.defer(() -> ServerCallFlux.of(call, first, channel)))
-					: ServerCallFlux.of(call, first, channel);
-		}
-		catch (Throwable ex) {
-			return Flux.error(reject(call, first, ex));
-		}
-	}
-
-	/**
-	 * Return the receiver of a call to a contract of other nodes. Return null if this
-	 * node handles or rejects the call.
-	 */
-	private @Nullable RSocket otherReceiver(ServerCall call, Payload payload) {
-		CallMetadata request = call.read(payload);
+	private CallMetadata read(ServerCall call, Payload first) {
+		CallMetadata request = call.read(first);
 		if (this.caller != null) {
 			this.caller.count(request.route());
 		}
-		RSocket other = (this.forwarder != null) ? this.forwarder.receiver(request) : null;
-		if (other != null) {
-			// The payload is sent on another thread, when its buffer may hold another
-			// frame. Its metadata has been read
-			BorrowedPayload.keepData(payload);
-		}
-		return other;
+		return request;
 	}
 
 	/**
-	 * Open a call. Return null if it can be handled at once, as nearly all can. Otherwise
-	 * return a publisher that completes when the caller is verified, or fails with the
-	 * error to send.
+	 * Take the permits that a call needs on arrival, and count it as in flight.
+	 * @throws RpcException if the node does not accept the call now
 	 */
-	private static @Nullable Mono<Void> open(ServerCall call, Payload payload, Interaction interaction) {
-		boolean admitted = call.open(payload, interaction);
-		if (!admitted || call.isIntercepted()) {
-			// The payload is read later, when its buffer may hold another frame
-			BorrowedPayload.keep(payload);
+	private InFlightCall arrive(ServerCall call, Interaction kind, Payload first,
+			CoreSubscriber<? super Payload> actual) {
+		InFlightCalls all = this.limits.open();
+		String route = call.route();
+		boolean single = kind == Interaction.FIRE_AND_FORGET || kind == Interaction.REQUEST_RESPONSE;
+		// The first condition avoids an allocation for all other routes
+		boolean builtIn = route.startsWith(Contract.BUILT_IN)
+				&& RouteParts.contract(route).startsWith(Contract.BUILT_IN);
+		String refusal = (builtIn || this.limits.followsReadiness()) ? null : all.refusal();
+		if (refusal != null) {
+			throw NotExecutedException.notReady(refusal);
 		}
-		return admitted ? null
-				: call.verifyCaller()
-					.onErrorMap((ex) -> reject(call, payload, ex))
-					.doOnCancel(() -> cancelUnverified(call));
+		if (!call.expectsRoomForResponse()) {
+			throw NotExecutedException
+				.withoutMemory("The node has no memory left for the response, because earlier ones are still unsent: "
+						+ "try again later, or on another node.");
+		}
+		call.permits().takeSlots(call.isOneWay(), single && !builtIn);
+		InFlightCall inFlight = new InFlightCall(actual, call.permits(), route, single);
+		// A drain first rejects, then counts, so it misses no call that is handled. No
+		// caller would send a fire-and-forget request again
+		if (!builtIn && !call.hidesFailure() && all.isRejecting(call.isOneWay() && this.limits.followsReadiness())) {
+			inFlight.withdraw();
+			throw new NotExecutedException("The node is draining and accepts no new calls: call another node.", null);
+		}
+		// An HTTP body is counted as it arrives, and the first payload of a channel is
+		// not kept
+		int size = first.data().readableBytes();
+		if (size > FrameLimits.FRAGMENT_SIZE && kind != Interaction.REQUEST_CHANNEL
+				&& call.origin() == CallOrigin.RSOCKET) {
+			call.permits().takeLargeRequest(size, !single);
+		}
+		return inFlight;
+	}
+
+	/** Return the responses of a call that has arrived, or the error to send. */
+	private CorePublisher<Payload> responses(ServerCall call, Interaction kind, Payload first,
+			@Nullable Flux<Payload> channel) {
+		boolean single = kind == Interaction.FIRE_AND_FORGET || kind == Interaction.REQUEST_RESPONSE;
+		try {
+			RSocket other = (this.forwarder != null) ? this.forwarder.receiver(call.read(first)) : null;
+			if (other != null) {
+				return forward(other, kind, first, channel);
+			}
+			boolean admitted = call.open(first, kind);
+			if (!admitted || call.isIntercepted()) {
+				// The payload is read later, when its buffer may hold another frame
+				BorrowedPayload.keep(first);
+			}
+			if (admitted) {
+				return single ? ServerCallMono.of(call, first) : ServerCallFlux.of(call, first, channel);
+			}
+			Mono<Void> verified = call.verifyCaller()
+				.onErrorMap((ex) -> reject(call, first, ex))
+				.doOnCancel(() -> cancelUnverified(call));
+			return single ? verified.then(Mono.defer(() -> ServerCallMono.of(call, first)))
+					: verified.thenMany(Flux.defer(() -> ServerCallFlux.of(call, first, channel)));
+		}
+		catch (Throwable ex) {
+			return Mono.error(reject(call, first, ex));
+		}
+	}
+
+	private static CorePublisher<Payload> forward(RSocket other, Interaction kind, Payload first,
+			@Nullable Flux<Payload> channel) {
+		// The payload is sent on another thread, when its buffer may hold another frame.
+		// Its metadata has been read
+		BorrowedPayload.keepData(first);
+		return switch (kind) {
+			case FIRE_AND_FORGET -> other.fireAndForget(first).cast(Payload.class);
+			case REQUEST_RESPONSE -> other.requestResponse(first);
+			default -> (channel != null) ? other.requestChannel(channel) : other.requestStream(first);
+		};
+	}
+
+	/** Report a request that was rejected before it could be opened, and release it. */
+	void reportRejection(Payload request, RpcException failure) {
+		ServerCall call = newCall();
+		read(call, request);
+		call.identify();
+		reject(call, request, failure);
 	}
 
 	// The operator that ends other calls exists only after the verification
@@ -231,6 +270,7 @@ final class RpcResponder implements RSocket, LimitedRSocket.Rejector {
 
 	@Override
 	public void dispose() {
+		this.limits.calls().close();
 		if (this.caller != null) {
 			this.caller.close();
 		}

@@ -2,22 +2,32 @@ package io.rpcnet.internal.server;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
+import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
+import reactor.core.Exceptions;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.context.Context;
 import reactor.util.context.ContextView;
 
 import io.rpcnet.CallLabels;
+import io.rpcnet.CallerDoubt;
+import io.rpcnet.CallerSnapshot;
+import io.rpcnet.IncomingCall;
 import io.rpcnet.InternalRpcContext;
 import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
+import io.rpcnet.codec.ValueCodec;
+import io.rpcnet.internal.call.AbstractMonitoredCall;
 import io.rpcnet.internal.call.CallFailure;
 import io.rpcnet.internal.call.CallTracer;
 import io.rpcnet.internal.call.Deadlines;
@@ -26,32 +36,75 @@ import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.codec.MethodCodec;
+import io.rpcnet.internal.context.CallSpan;
 import io.rpcnet.internal.context.CallerContexts;
+import io.rpcnet.internal.context.CallerScope;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.contract.ResultStyle;
+import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.log.Causes;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 import io.rpcnet.internal.net.EventLoops;
 import io.rpcnet.internal.security.Caller;
-import io.rpcnet.internal.server.limit.DecodedMemory;
+import io.rpcnet.internal.server.limit.HandlerLimit;
+import io.rpcnet.internal.server.limit.HiddenQueue;
+import io.rpcnet.internal.server.limit.HiddenQueue.Outcome;
+import io.rpcnet.internal.server.limit.HiddenQueues;
+import io.rpcnet.internal.server.limit.InFlightCalls;
 import io.rpcnet.internal.server.limit.OneWayBacklog;
-import io.rpcnet.internal.server.limit.RequestLimits;
+import io.rpcnet.internal.server.limit.Permits;
 import io.rpcnet.internal.server.pool.LentThread;
 import io.rpcnet.internal.server.route.ServiceMethod;
 import io.rpcnet.internal.wire.ArgumentForm;
 import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.LimitException;
 import io.rpcnet.internal.wire.RouteMetadata;
 import io.rpcnet.service.RpcServerInterceptor;
 
 /**
- * One incoming call: its method, caller, context and deadline. {@link RpcResponder} opens
- * the call, and {@link ServerCallMono} or {@link ServerCallFlux} runs it.
+ * One incoming call: its method, caller, context, deadline and {@link State}, and the
+ * work of its handler. {@link RpcResponder} opens the call, and {@link ServerCallMono} or
+ * {@link ServerCallFlux} runs it. What it takes from the limits is in its
+ * {@link Permits}.
  */
-final class ServerCall extends RunningCall implements RpcServerInterceptor.Call {
+final class ServerCall extends AbstractMonitoredCall implements IncomingCall, RpcServerInterceptor.Call {
+
+	private static final AtomicReferenceFieldUpdater<ServerCall, State> STATE = AtomicReferenceFieldUpdater
+		.newUpdater(ServerCall.class, State.class, "state");
+
+	private static final AtomicIntegerFieldUpdater<ServerCall> ENDED = AtomicIntegerFieldUpdater
+		.newUpdater(ServerCall.class, "ended");
+
+	private static final AtomicReferenceFieldUpdater<ServerCall, @Nullable Object> WORK = AtomicReferenceFieldUpdater
+		.newUpdater(ServerCall.class, Object.class, "work");
 
 	private final ServerRuntime runtime;
 
 	private final RpcPeer peer;
 
 	private final CallAdmission admission;
+
+	private final Permits permits;
+
+	private volatile State state = State.RECEIVED;
+
+	private volatile int ended;
+
+	private volatile boolean abandoned;
+
+	private boolean errorLogged;
+
+	/** Whether a backlog limits the start of the handler. */
+	private volatile boolean inBacklog;
+
+	/** The {@link HandlerTask} of a blocking handler, and then the future it returned. */
+	private volatile @Nullable Object work;
+
+	/** The error that has broken the pipeline of a reactive handler. */
+	private volatile @Nullable Throwable fatal;
+
+	private UserCodeErrors.@Nullable Abortable response;
 
 	private @Nullable CallMetadata metadata;
 
@@ -75,9 +128,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** Null unless the caller of a one-way call waits for its start. */
 	private @Nullable OneWayAnswer answer;
 
-	/** Null unless a backlog limits the start of a one-way handler. */
-	private volatile OneWayBacklog.@Nullable Turn turn;
-
 	private long deadline;
 
 	private @Nullable CallLabels labels;
@@ -94,8 +144,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	/** The Reactor context of the handler, or of the last interceptor that has begun. */
 	private volatile ContextView values = Context.empty();
 
-	ServerCall(ServerRuntime runtime, RpcPeer peer, CallAdmission admission, RequestLimits.Connection limits) {
-		super(limits);
+	ServerCall(ServerRuntime runtime, RpcPeer peer, CallAdmission admission, Permits permits) {
+		this.permits = permits;
 		this.started = EventLoops.arrival();
 		this.runtime = runtime;
 		this.peer = peer;
@@ -143,10 +193,14 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 			this.admission.checkParameters(found, read);
 		}
 		recordRequest(payload.data());
-		begin();
+		STATE.lazySet(this, State.ACCEPTED);
+		monitor().begun();
 		// The first payload of a channel may be an item, which the call does not keep
-		if (interaction != Interaction.REQUEST_CHANNEL && DecodedMemory.countsUndecoded(payload.data())) {
-			holdUndecoded(payload.data());
+		int size = payload.data().readableBytes();
+		if (interaction != Interaction.REQUEST_CHANNEL && size > MemoryBudget.UNCOUNTED
+				&& size <= FrameLimits.FRAGMENT_SIZE && !this.permits.takeSmallRequest(size)) {
+			recordHandlerRejected();
+			throw MemoryBudget.exhausted();
 		}
 		return this.admitted;
 	}
@@ -165,17 +219,10 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return known;
 	}
 
-	/**
-	 * Find the route and request id of a call that is rejected without being opened.
-	 * @param payload the request's payload, not released here
-	 */
-	void identify(Payload payload) {
-		try {
-			CallMetadata request = read(payload);
-			this.method = this.runtime.routes().find(request.route(), request.version());
-		}
-		catch (RpcException ex) {
-			// The call is rejected anyway
+	/** Find the method of a call that is rejected without being opened, for metrics. */
+	void identify() {
+		if (this.metadata != null) {
+			this.method = this.runtime.routes().find(this.metadata.route(), this.metadata.version());
 		}
 	}
 
@@ -235,7 +282,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return opened(this.context);
 	}
 
-	@Override
 	ServiceMethod serviceMethod() {
 		return opened(this.method);
 	}
@@ -281,27 +327,13 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return (this.method != null) ? this.method.monitor() : this.runtime.routes().unknownRoute();
 	}
 
-	@Override
-	void onEnd(@Nullable RpcStatus failure, @Nullable Throwable cause, long nanos) {
-		giveBackSlot();
-		releaseMemoryIfDone();
-		leaveQueue(failure, cause, nanos);
-		endTurn();
-		if (this.context != null) {
-			InternalRpcContext.link(this.context, null);
-			if (this.limited && !isAbandoned()) {
-				InternalRpcContext.liftDeadline(this.context);
-			}
-		}
-	}
-
 	/**
 	 * Set the publisher that sends the response. Call before any application code runs.
 	 * @param subscriber the Reactor context of the response's subscriber
 	 * @return the Reactor context of the outermost interceptor, or of the handler
 	 */
 	Context respondWith(UserCodeErrors.Abortable response, Context subscriber) {
-		respondWith(response);
+		this.response = response;
 		Context created = new HandlerContext(subscriber, this);
 		this.inherited = subscriber;
 		this.values = created;
@@ -339,7 +371,7 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 			this.limited = false;
 			InternalRpcContext.liftDeadline(context());
 		}
-		recordArgumentsRead();
+		this.state = State.RUNNING;
 	}
 
 	CallOrigin origin() {
@@ -366,39 +398,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return (this.answer != null && this.answer.preventStart() && this.answer.isAwaited()) ? this.answer : null;
 	}
 
-	/**
-	 * Enter the backlog of a one-way method, unless the call cannot be sent again or has
-	 * a deadline for its handler.
-	 * @return the turn to wait for, or null if the handler may start
-	 */
-	OneWayBacklog.@Nullable Turn enterBacklog() {
-		OneWayBacklog backlog = (this.answer != null && this.turn == null) ? serviceMethod().backlog() : null;
-		if (backlog == null || (this.limited && !limitsOnlyStart())) {
-			return null;
-		}
-		OneWayBacklog.Turn entered = backlog.enter(inFlight().drainTimeout());
-		this.turn = entered;
-		// end() writes and reads in the opposite order
-		if (hasEnded()) {
-			endTurn();
-		}
-		return entered.hasBegun() ? null : entered;
-	}
-
-	/**
-	 * Return whether a drain could not finish the handler, which another node can run.
-	 */
-	boolean isTooLateForBacklog() {
-		return this.turn != null && inFlight().isRejectingBacklog() && opened(this.answer).isAwaited();
-	}
-
-	private void endTurn() {
-		OneWayBacklog.Turn own = this.turn;
-		if (own != null) {
-			own.end(hasReadArguments());
-		}
-	}
-
 	/** Return a thread that may run the blocking handler, or null. */
 	@Nullable LentThread lentThread() {
 		return this.admission.origin().thread();
@@ -420,13 +419,11 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	 * Mark the call as one-way, before anything can reject it.
 	 * @param answer null for a fire-and-forget request
 	 */
-	ServerCall asOneWay(@Nullable OneWayAnswer answer) {
+	void markOneWay(@Nullable OneWayAnswer answer) {
 		this.answer = answer;
 		this.oneWay = true;
-		return this;
 	}
 
-	@Override
 	boolean isOneWay() {
 		return this.oneWay;
 	}
@@ -436,7 +433,6 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return this.oneWay && (this.answer == null || !this.answer.isAwaited());
 	}
 
-	@Override
 	boolean isLimited() {
 		return this.limited;
 	}
@@ -445,16 +441,8 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 	 * Return the deadline, in nanoseconds of {@code System.nanoTime()}. Only valid if the
 	 * call {@link #isLimited is limited}.
 	 */
-	@Override
 	long deadline() {
 		return this.deadline;
-	}
-
-	@Override
-	void abandon() {
-		preventStart();
-		InternalRpcContext.cancel(context());
-		super.abandon();
 	}
 
 	/** Invoke the Java method on this thread. */
@@ -520,11 +508,398 @@ final class ServerCall extends RunningCall implements RpcServerInterceptor.Call 
 		return known;
 	}
 
+	@Override
+	public String requestedRoute() {
+		return route();
+	}
+
+	@Override
+	public void reportBlocking(Thread loop) {
+		monitor().slow(loop, true);
+	}
+
+	@Nullable CallSpan span() {
+		return this.span;
+	}
+
+	@Override
+	public ContextView trace() {
+		CallSpan current = span();
+		return (current != null) ? current.putInto(Context.empty()) : Context.empty();
+	}
+
+	/** Return whether an unexpected exception of this call has been logged. */
+	boolean hasLoggedError() {
+		return this.errorLogged;
+	}
+
+	void recordLoggedError() {
+		this.errorLogged = true;
+	}
+
+	@Override
+	@SuppressWarnings("try")
+	public void logThrown(Throwable thrown) {
+		try (RpcContext.Scope scope = enterQuietly()) {
+			super.logThrown(thrown);
+		}
+	}
+
+	Permits permits() {
+		return this.permits;
+	}
+
+	/** Return whether the call was accepted, so that application code may have run. */
+	boolean hasBegun() {
+		return this.state != State.RECEIVED;
+	}
+
+	boolean hasEnded() {
+		return this.ended != 0;
+	}
+
+	/** Return whether a limit or the scheduler rejected the handler, and it never ran. */
+	boolean isHandlerRejected() {
+		return this.state == State.REJECTED;
+	}
+
+	/** Return whether the handler has certainly not run. */
+	boolean hasEndedBeforeHandler() {
+		return this.state.compareTo(State.QUEUED) < 0;
+	}
+
+	/** Return whether the handler has been invoked, or is about to be. */
+	boolean hasReachedHandler() {
+		return this.state.compareTo(State.DECODING) >= 0;
+	}
+
+	boolean hasReadArguments() {
+		return this.state == State.RUNNING;
+	}
+
+	/** Record that the call has passed its interceptors, and may reach its handler. */
+	void recordInvocation() {
+		// An interceptor may try again after a rejection, or after the handler has run
+		if (hasEndedBeforeHandler()) {
+			STATE.lazySet(this, State.QUEUED);
+		}
+	}
+
+	/**
+	 * Record that a thread has begun a task, which is the handler once that is queued.
+	 */
+	void recordTaskStarted(HandlerTask task) {
+		if (this.state == State.QUEUED || this.state == State.REJECTED) {
+			this.state = State.DECODING;
+		}
+		WORK.lazySet(this, task);
+	}
+
+	void recordHandlerRejected() {
+		rejectBefore(State.DECODING);
+	}
+
+	// An interceptor may invoke the handler again while an earlier invocation runs
+	private void rejectBefore(State tooFar) {
+		STATE.updateAndGet(this, (now) -> (now.compareTo(tooFar) < 0) ? State.REJECTED : now);
+	}
+
+	/**
+	 * Record that the handler will not run, and return the failure for the caller.
+	 * @param property the property of the limit that was reached
+	 */
+	RpcException reject(String message, String property) {
+		recordHandlerRejected();
+		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED, message, RpcStatus.RESOURCE_EXHAUSTED.type(), true, null,
+				new LimitException(property));
+	}
+
+	/**
+	 * Take the permits that the handler needs.
+	 * @param single whether the call has one request and at most one result
+	 * @return the failure if a limit is reached, or null
+	 */
+	@Nullable RpcException admitHandler(boolean single) {
+		HandlerLimit limit = serviceMethod().limit();
+		HandlerLimit reached = (limit != null) ? this.permits.take(limit) : null;
+		if (reached != null) {
+			return reject(reached.message(), reached.property());
+		}
+		HiddenQueue queue = single ? hiddenQueue() : null;
+		return (queue == null || this.permits.enter(queue, this.started, timeout())) ? null
+				: reject(queue.rejection(), HiddenQueues.PROPERTY);
+	}
+
+	private @Nullable HiddenQueue hiddenQueue() {
+		return (this.limited && !this.oneWay) ? serviceMethod().hiddenQueue() : null;
+	}
+
+	private long timeout() {
+		return this.deadline - this.started;
+	}
+
+	/**
+	 * Enter the backlog of a one-way method, unless the call cannot be sent again or has
+	 * a deadline for its handler.
+	 * @return the turn to wait for, or null if the handler may start
+	 */
+	OneWayBacklog.@Nullable Turn enterBacklog() {
+		OneWayBacklog backlog = (this.answer != null) ? serviceMethod().backlog() : null;
+		if (backlog == null || (this.limited && !limitsOnlyStart())) {
+			return null;
+		}
+		this.inBacklog = true;
+		OneWayBacklog.Turn turn = this.permits.enter(backlog);
+		return (turn == null || turn.hasBegun()) ? null : turn;
+	}
+
+	/**
+	 * Return whether a drain could not finish the handler, which another node can run.
+	 */
+	boolean isTooLateForBacklog() {
+		return this.inBacklog && inFlight().isRejectingBacklog() && opened(this.answer).isAwaited();
+	}
+
+	InFlightCalls inFlight() {
+		return this.permits.limits().open();
+	}
+
+	/** Return whether to execute the call now, or else its response might be dropped. */
+	boolean expectsRoomForResponse() {
+		return this.oneWay || this.permits.limits().expectsRoomForResponse(route(), this.peer.link());
+	}
+
+	/**
+	 * Take the permits to decode the arguments.
+	 * @return their memory, or null if they need none
+	 * @throws RpcException if the node has no memory for them, or for the response
+	 */
+	@Nullable Reservation admitArguments(ByteBuf values) {
+		ValueCodec declared = codec().arguments().codecOf(values, argumentForm());
+		boolean counts = declared != null && MemoryBudget.countsValues(declared, values);
+		// Responses may have piled up while the call has waited
+		boolean expected = expectsRoomForResponse();
+		Reservation memory = (expected && declared != null && counts) ? this.permits.takeArguments(declared, values)
+				: null;
+		if (!expected || (counts && memory == null)) {
+			rejectBefore(State.RUNNING);
+			throw MemoryBudget.exhausted();
+		}
+		return memory;
+	}
+
+	@Override
+	public boolean isAbandoned() {
+		return this.abandoned;
+	}
+
+	/** Mark the call as cancelled or timed out. */
+	void abandon() {
+		preventStart();
+		InternalRpcContext.cancel(context());
+		this.abandoned = true;
+		if (this.work instanceof CompletionStage<?> future) {
+			abandon(future);
+		}
+	}
+
+	/** Release a result that is too late to be sent. Return whether it needed that. */
+	boolean discard(@Nullable Object result) {
+		boolean counted = serviceMethod().contractMethod().result().isReferenceCounted();
+		if (counted) {
+			LateResults.release(result);
+		}
+		return counted;
+	}
+
+	@Override
+	public void failIfFatal(Throwable thrown) {
+		// The tasks of a blocking handler are not part of its response
+		if (Exceptions.isFatal(thrown) && this.response != null && !hasEnded()
+				&& serviceMethod().contractMethod().result().style().isReactive()) {
+			this.fatal = thrown;
+			this.response.abort(thrown);
+		}
+	}
+
+	/**
+	 * Return whether the call has failed with this error or one of its causes. Reactor
+	 * rethrows such an error, so several stages of the call see it.
+	 */
+	boolean hasFailedWith(Throwable thrown) {
+		Throwable known = this.fatal;
+		return known != null
+				&& (known == thrown || Causes.of(UserCodeErrors.described(thrown)).anyMatch((cause) -> cause == known));
+	}
+
+	@Override
+	public @Nullable Runnable beginWait() {
+		return (this.work instanceof HandlerTask task) ? task.beginWait() : null;
+	}
+
+	/** Report the thread of a blocking handler that takes long. */
+	void reportSlowHandler() {
+		Thread thread = (this.work instanceof HandlerTask task) ? task.thread() : null;
+		if (thread != null) {
+			monitor().slow(thread, false);
+		}
+	}
+
+	/** Record the future that the handler has returned. */
+	private void track(CompletionStage<?> future) {
+		if (serviceMethod().cancelsFuture()) {
+			SharedFutures.join(future);
+		}
+		this.work = future;
+		// abandon() writes and reads in the opposite order
+		if (this.abandoned) {
+			abandon(future);
+		}
+	}
+
+	// The stages of the future may belong to any caller, and so may this thread
+	@SuppressWarnings("try")
+	private void cancel(CompletionStage<?> future) {
+		CallerSnapshot caller = Objects.requireNonNull(InternalRpcContext.caller(context()));
+		try (RpcContext.Scope hidden = CallerScope.hide(caller.doubt(CallerDoubt.Reason.LOST))) {
+			future.toCompletableFuture().cancel(true);
+		}
+	}
+
+	private void abandon(CompletionStage<?> future) {
+		// First, because the thread that loses the race may return the permits
+		this.permits.futureAbandoned();
+		if (!WORK.compareAndSet(this, future, null)) {
+			this.permits.futureCompleted();
+			return;
+		}
+		HandlerEnd end = outliveCall();
+		try {
+			if (serviceMethod().cancelsFuture() && SharedFutures.leave(future)) {
+				cancel(future);
+			}
+		}
+		catch (Throwable ex) {
+			logThrown(ex);
+		}
+		future.whenComplete((result, failure) -> {
+			this.permits.futureCompleted();
+			end.release(failure);
+		});
+	}
+
+	/** Let the handler count for the drain and its queue after the end of this call. */
+	HandlerEnd outliveCall() {
+		HiddenQueue.AbandonedHandler place = this.permits.abandonPlace(timeout());
+		String route = serviceMethod().contractMethod().route();
+		inFlight().addCancelledHandler(route);
+		return (failure) -> {
+			if (place != null) {
+				boolean worked = failure == null || LateFailure.of(failure, serviceMethod()).followsWork();
+				place.leave(outcome(worked ? null : RpcStatus.CANCELLED, null), System.nanoTime() - this.started);
+			}
+			inFlight().removeCancelledHandler(route);
+		};
+	}
+
+	private Outcome outcome(@Nullable RpcStatus failure, @Nullable Throwable cause) {
+		// A business error has passed the queue like any other result
+		if (failure == null || (failure != RpcStatus.CANCELLED && CallFailure.isExpected(failure, cause))) {
+			return Outcome.RESULT;
+		}
+		return CallFailure.isTimeout(failure, this.started, this.deadline) ? Outcome.TIMEOUT : Outcome.OTHER;
+	}
+
+	/**
+	 * Record the end of the call. Only the first end counts.
+	 * @param failure the status of the failure, or null for success
+	 * @return whether this is the first end
+	 */
+	boolean end(@Nullable RpcStatus failure, @Nullable Throwable cause) {
+		if (this.ended != 0 || !ENDED.compareAndSet(this, 0, 1)) {
+			return false;
+		}
+		long nanos = System.nanoTime() - this.started;
+		if (hasBegun()) {
+			leaveQueue(failure, cause, nanos);
+		}
+		if (this.context != null) {
+			InternalRpcContext.link(this.context, null);
+			if (this.limited && !this.abandoned) {
+				InternalRpcContext.liftDeadline(this.context);
+			}
+		}
+		recordOutcome(failure, cause);
+		try {
+			if (hasBegun()) {
+				monitor().ended(this, failure, nanos);
+			}
+			else if (failure != null) {
+				monitor().rejected(this, failure);
+			}
+			if (failure != null) {
+				monitor().failed(this, failure, cause);
+			}
+		}
+		catch (Throwable ex) {
+			logThrown(ex);
+		}
+		return true;
+	}
+
+	private void leaveQueue(@Nullable RpcStatus failure, @Nullable Throwable cause, long nanos) {
+		HiddenQueue queue = hiddenQueue();
+		if (queue == null && this.answer == null) {
+			return;
+		}
+		// An interceptor may have replaced the timeout of the handler
+		Outcome outcome = outcome(this.abandoned ? RpcStatus.CANCELLED : failure, cause);
+		this.permits.leave(outcome, hasReadArguments(), nanos, timeout());
+		boolean unlimited = serviceMethod().limit() == null && !this.permits.limits().shared().isLimited();
+		if (queue != null && outcome == Outcome.TIMEOUT && unlimited && queue.reportTimeout()) {
+			monitor().overloaded();
+		}
+	}
+
 	static <T> T opened(@Nullable T part) {
 		if (part == null) {
 			throw new IllegalStateException("The call is not open");
 		}
 		return part;
+	}
+
+	/** How far a call has come. It may end in any state, which it then keeps. */
+	private enum State {
+
+		/** No application code has run. */
+		RECEIVED,
+
+		/** The caller is being verified, or interceptors run. */
+		ACCEPTED,
+
+		/** A limit or the scheduler has rejected the handler. */
+		REJECTED,
+
+		/** The handler waits for its thread. */
+		QUEUED,
+
+		/** The thread of a blocking handler reads the arguments. */
+		DECODING,
+
+		/** The handler has been invoked. */
+		RUNNING
+
+	}
+
+	/** Frees what a handler holds after the end of its call. */
+	interface HandlerEnd {
+
+		/**
+		 * Call once, when the handler has ended.
+		 * @param failure its exception, or null
+		 */
+		void release(@Nullable Throwable failure);
+
 	}
 
 }

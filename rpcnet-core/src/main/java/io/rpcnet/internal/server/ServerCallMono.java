@@ -31,20 +31,12 @@ abstract class ServerCallMono<O> extends CallMono<ServerCall, Object, O> {
 	}
 
 	/**
-	 * Create a call whose result, or failure, is sent to the caller.
+	 * Create a call. The result of a one-way call is dropped, and its failure is logged
+	 * before it is signalled.
 	 * @param payload the request's payload, released when it is read
 	 */
-	static ServerCallMono<Payload> requestResponse(ServerCall call, Payload payload) {
+	static Mono<Payload> of(ServerCall call, Payload payload) {
 		return new WholeCall(call, payload);
-	}
-
-	/**
-	 * Create a one-way call. Its result is dropped, and its failure is logged before it
-	 * is signalled.
-	 * @param payload the request's payload, released when it is read
-	 */
-	static Mono<Void> fireAndForget(ServerCall call, Payload payload) {
-		return new WholeCall(call, payload).then();
 	}
 
 	@Override

@@ -13,13 +13,13 @@ import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.call.CallFlux;
 import io.rpcnet.internal.contract.KotlinElements;
-import io.rpcnet.internal.server.limit.DecodedMemory;
-import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 
 /**
  * Decodes the items of the caller's stream. They arrive on the thread that reads frames,
  * so each signal enters the scope of the call. A large item counts for the
- * {@link DecodedMemory} until the handler has requested another one.
+ * {@link MemoryBudget} until the handler has requested another one.
  */
 final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 
@@ -36,7 +36,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 	private ServerRequestFlux(ServerCall call, ValueCodec codec, Flux<Payload> payloads, AtomicLong requested) {
 		super(call, ScopedFlux.of(call, payloads.onErrorMap(call::recordCallerFailure).doOnRequest((count) -> {
 			requested.accumulateAndGet(count, Operators::addCap);
-			call.releaseItem();
+			call.permits().releaseItem();
 		})));
 		this.codec = codec;
 		this.requested = requested;
@@ -47,7 +47,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 		try {
 			this.call.recordRequest(payload.data());
 			this.received++;
-			Object item = DecodedMemory.counts(this.codec, payload.data()) ? decodeLarge(payload.data())
+			Object item = MemoryBudget.countsValues(this.codec, payload.data()) ? decodeLarge(payload.data())
 					: this.codec.decode(payload.data());
 			if (item == null) {
 				throw new RpcException(RpcStatus.INVALID_ARGUMENT, "An item of a stream cannot be null.");
@@ -67,8 +67,8 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 	}
 
 	private @Nullable Object decodeLarge(ByteBuf data) {
-		this.call.releaseItem();
-		Reservation memory = DecodedMemory.OF_PROCESS.tryReserve(this.codec, data);
+		this.call.permits().releaseItem();
+		Reservation memory = MemoryBudget.OF_PROCESS.tryReserveValues(this.codec, data);
 		if (memory == null) {
 			throw new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
 					"The node has no memory left to decode an item: try again later, or on another node.",
@@ -79,7 +79,7 @@ final class ServerRequestFlux extends CallFlux<ServerCall, Payload, Object> {
 		}
 		finally {
 			memory.decoded();
-			this.call.holdItem(memory);
+			this.call.permits().keepItem(memory);
 			// A request writes and releases in the opposite order
 			if (this.requested.get() > this.received) {
 				memory.release();

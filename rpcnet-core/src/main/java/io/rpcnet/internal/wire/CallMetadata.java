@@ -8,7 +8,6 @@ import java.util.concurrent.ThreadLocalRandom;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
 import io.rsocket.metadata.WellKnownMimeType;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +35,7 @@ import io.rpcnet.RpcException;
  * not be sent to a third one
  * @param repeatable whether the call may be sent to several nodes, although one may have
  * executed it
+ * @param oneWay whether a request-response is answered when its handler starts
  * @param onlyToStart whether the remaining time of a one-way call does not limit a
  * handler that has started
  * @param arguments how the request carries its arguments
@@ -47,8 +47,8 @@ import io.rpcnet.RpcException;
 public record CallMetadata(String route, int version, String requestId, @Nullable String dataMimeType,
 		long remainingMillis, @Nullable TraceParent trace, @Nullable String baggage, Map<String, String> tags,
 		Map<String, String> entries, @Nullable BearerToken token, @Nullable String caller, @Nullable String voucher,
-		boolean fromRegion, boolean repeatable, boolean onlyToStart, ArgumentForm arguments, long signature,
-		String parameters) {
+		boolean fromRegion, boolean repeatable, boolean oneWay, boolean onlyToStart, ArgumentForm arguments,
+		long signature, String parameters) {
 
 	/**
 	 * The MIME type of composite metadata, the only supported type.
@@ -102,46 +102,12 @@ public record CallMetadata(String route, int version, String requestId, @Nullabl
 
 	static final int ONLY_TO_START_ITEM = 9;
 
-	private static final ByteBuf CALL_MIME_BYTES = Unpooled
-		.wrappedBuffer(CALL_MIME_TYPE.getBytes(StandardCharsets.US_ASCII));
-
 	/**
 	 * Create a random request id.
 	 * @return 16 hexadecimal digits
 	 */
 	public static String newRequestId() {
 		return HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-	}
-
-	/**
-	 * Return whether a request is a one-way call that is answered when its handler
-	 * starts. This is decided before the metadata is decoded.
-	 * @param metadata the composite metadata, which is not changed and may be malformed
-	 */
-	public static boolean isOneWay(ByteBuf metadata) {
-		int end = metadata.writerIndex();
-		int entry = metadata.readerIndex();
-		while (entry < end) {
-			int id = metadata.getByte(entry);
-			int content = entry + 1 + Math.max(0, id + 1) + MetadataEntry.LENGTH_BYTES;
-			int next = (content <= end) ? content + metadata.getUnsignedMedium(content - MetadataEntry.LENGTH_BYTES)
-					: content;
-			if (next <= end && id + 1 == CALL_MIME_TYPE.length() && hasOneWayItem(metadata, content, next)
-					&& ByteBufUtil.equals(metadata, entry + 1, CALL_MIME_BYTES, 0, id + 1)) {
-				return true;
-			}
-			entry = next;
-		}
-		return false;
-	}
-
-	private static boolean hasOneWayItem(ByteBuf header, int from, int to) {
-		for (int item = from; to - item >= 2; item += 2 + header.getUnsignedByte(item + 1)) {
-			if (header.getByte(item) == ONE_WAY_ITEM) {
-				return true;
-			}
-		}
-		return false;
 	}
 
 	/**

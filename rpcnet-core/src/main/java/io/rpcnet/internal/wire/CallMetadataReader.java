@@ -71,6 +71,8 @@ final class CallMetadataReader {
 
 	private boolean repeatable;
 
+	private boolean oneWay;
+
 	private boolean onlyToStart;
 
 	private ArgumentForm arguments = ArgumentForm.UNKNOWN;
@@ -92,8 +94,8 @@ final class CallMetadataReader {
 		String id = (this.requestId != null) ? this.requestId : CallMetadata.newRequestId();
 		return new CallMetadata(this.route, this.version, id, this.dataMimeType, this.remainingMillis,
 				(this.trace != null) ? this.trace : this.zipkinTrace, this.baggage, this.tags, this.entries, this.token,
-				this.caller, this.voucher, this.fromRegion, this.repeatable, this.onlyToStart, this.arguments,
-				this.signature, this.parameters);
+				this.caller, this.voucher, this.fromRegion, this.repeatable, this.oneWay, this.onlyToStart,
+				this.arguments, this.signature, this.parameters);
 	}
 
 	private int entry(int start, int end) {
@@ -281,6 +283,9 @@ final class CallMetadataReader {
 			this.fromRegion = true;
 		}
 
+		else if (type == CallMetadata.ONE_WAY_ITEM) {
+			this.oneWay = true;
+		}
 		else if (type == CallMetadata.ONLY_TO_START_ITEM) {
 			this.onlyToStart = true;
 		}

@@ -37,6 +37,7 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.memory.MemoryBudget;
 import io.rpcnet.internal.wire.FrameAllocator;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -385,7 +386,7 @@ class LargePayloadTests {
 		FrameLimits limits = new FrameLimits(MAX_FRAME, MAX_FRAME, MAX_FRAME, 100, side);
 		this.connection = new FrameConnection(this.channel, limits,
 				new WarningThrottle(LoggerFactory.getLogger(getClass())), this.clock::nanoTime,
-				new PayloadMemory(Long.MAX_VALUE));
+				new MemoryBudget(Long.MAX_VALUE / 2));
 		this.channel.config().setWriteBufferWaterMark(FrameLimits.WATER_MARK);
 		this.channel.pipeline().addLast(this.network, this.connection);
 		this.connection.receive().subscribe((frame) -> this.received.add(ByteBufUtil.getBytes(frame)), (ex) -> {

@@ -30,7 +30,6 @@ import io.rpcnet.RpcStatus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /**
  * Tests for {@link CallMetadata}.
@@ -45,7 +44,7 @@ class CallMetadataTests {
 			.encode("id-1", 1500, Map.of("text/x.tenant", "acme"));
 		assertThat(CallMetadata.decode(written)).isEqualTo(new CallMetadata("a.B.c", 2, "id-1", "application/json",
 				1500, null, null, Map.of(), Map.of("text/x.tenant", "acme"), null, null, null, false, true, false,
-				ArgumentForm.VALUE, -2, "ab-_"));
+				false, ArgumentForm.VALUE, -2, "ab-_"));
 	}
 
 	@Test
@@ -95,21 +94,15 @@ class CallMetadataTests {
 		ByteBuf written = route.encode("a", RouteMetadata.ANY_TIME, null, Map.of(), Map.of(), null,
 				RouteMetadata.Destination.OTHER_REGION_ONE_WAY);
 		assertThat(ByteBufUtil.hexDump(written)).endsWith("0700" + "0800");
-		assertThat(CallMetadata.isOneWay(written)).isTrue();
+		assertThat(CallMetadata.decode(written).oneWay()).isTrue();
 	}
 
 	@Test
-	void onlyTheCallHeaderMarksAOneWayCallAndDamagedMetadataIsHarmless() {
-		Random random = new Random(42);
-		RouteMetadata.Destination[] all = RouteMetadata.Destination.values();
-		for (int round = 0; round < 20_000; round++) {
-			RouteMetadata.Destination destination = all[round % all.length];
+	void onlyTheCallHeaderMarksAOneWayCall() {
+		for (RouteMetadata.Destination destination : RouteMetadata.Destination.values()) {
 			ByteBuf written = route.encode("a", 8, null, Map.of(), Map.of("message/x.rpcnet.fake.v0", "\b\0"), null,
 					destination);
-			assertThat(CallMetadata.isOneWay(written)).isEqualTo(!destination.name().endsWith("REGION"));
-			written.setByte(random.nextInt(written.readableBytes()), random.nextInt(256));
-			ByteBuf damaged = written.slice(0, random.nextInt(written.readableBytes() + 1));
-			assertThatNoException().isThrownBy(() -> CallMetadata.isOneWay(damaged));
+			assertThat(CallMetadata.decode(written).oneWay()).isEqualTo(!destination.name().endsWith("REGION"));
 		}
 	}
 
@@ -182,7 +175,7 @@ class CallMetadataTests {
 	void whatIsNotSaidIsNotRead() {
 		assertThat(CallMetadata.decode(metadata()))
 			.isEqualTo(new CallMetadata("a.B.c", 2, "id-1", null, RouteMetadata.ANY_TIME, null, null, Map.of(),
-					Map.of(), null, null, null, false, false, false, ArgumentForm.UNKNOWN, 0, ""));
+					Map.of(), null, null, null, false, false, false, false, ArgumentForm.UNKNOWN, 0, ""));
 	}
 
 	@Test

@@ -119,31 +119,26 @@ final class EventStream extends BaseSubscriber<byte[]> {
 			return;
 		}
 		byte[] text = encode(DATA, json);
-		if (this.unread.tryAdd(text.length)) {
-			boolean first = this.window == 0;
-			this.window = Math.max(1, Math.min(PREFETCH, PREFETCH_BYTES / text.length));
-			// At once, because a source that cannot wait loses items without demand
-			int missing = first ? takeMissing() : 0;
-			emit(new Event(text, null, true));
-			requestMore(missing);
-		}
-		else {
-			dispose();
-			hookOnError(UnreadResponse.noMemory());
-		}
+		this.unread.add(text.length);
+		boolean first = this.window == 0;
+		this.window = Math.max(1, Math.min(PREFETCH, PREFETCH_BYTES / text.length));
+		// At once, because a source that cannot wait loses items without demand
+		int missing = first ? takeMissing() : 0;
+		emit(new Event(text, null, true));
+		requestMore(missing);
 	}
 
 	@Override
 	protected void hookOnComplete() {
 		// The write timeout must also apply to the last event
-		this.unread.tryAdd(0);
+		this.unread.add(0);
 		emit(COMPLETE);
 	}
 
 	// A failure becomes an event, so that it does not overtake queued items
 	@Override
 	protected void hookOnError(Throwable failure) {
-		this.unread.tryAdd(0);
+		this.unread.add(0);
 		emit(new Event(new byte[0], this.decoder.apply(failure), false));
 	}
 

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.rsocket.Payload;
+import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpStatus;
 import reactor.core.publisher.Flux;
@@ -20,6 +21,7 @@ import io.rpcnet.RpcContext;
 import io.rpcnet.RpcException;
 import io.rpcnet.internal.codec.PayloadCodecs;
 import io.rpcnet.internal.context.CallerResolver;
+import io.rpcnet.internal.context.ThreadLocals;
 import io.rpcnet.internal.contract.Interaction;
 import io.rpcnet.internal.http.catalog.CallPath;
 import io.rpcnet.internal.http.catalog.ForwardedContracts;
@@ -141,8 +143,11 @@ final class HttpCall {
 		return this.timeout != null || method.interaction() != Interaction.REQUEST_STREAM;
 	}
 
-	private boolean limitsOnlyStart(OfferedMethod method) {
-		return method.interaction() == Interaction.FIRE_AND_FORGET && this.timeout == null;
+	private Destination destination(OfferedMethod method) {
+		if (method.interaction() != Interaction.FIRE_AND_FORGET) {
+			return Destination.THIS_REGION;
+		}
+		return (this.timeout == null) ? Destination.THIS_REGION_ONLY_TO_START : Destination.THIS_REGION_ONE_WAY;
 	}
 
 	private Mono<Request> readRequest(OfferedMethod method) {
@@ -191,8 +196,7 @@ final class HttpCall {
 		ByteBuf metadata = (this.gateway.settings().properties().lenient() ? method.route() : method.strictRoute())
 			.encode(this.responder.requestId(), hasDeadline(method) ? remaining().toMillis() : RouteMetadata.ANY_TIME,
 					this.head.trace(), (options != null) ? options.tags() : Map.of(), entries,
-					(this.caller == null) ? this.token : null,
-					limitsOnlyStart(method) ? Destination.THIS_REGION_ONLY_TO_START : Destination.THIS_REGION);
+					(this.caller == null) ? this.token : null, destination(method));
 		return new Request(method, OwnedPayload.of(data, metadata));
 	}
 
@@ -205,25 +209,29 @@ final class HttpCall {
 
 	private Mono<Void> call(Request request) {
 		OfferedMethod method = request.method();
-		HttpAcceptor acceptor = this.gateway.acceptor();
+		RSocket acceptor = this.gateway.acceptor()
+			.open(this.head.peer(), this.responder.link(), this.caller,
+					(method.interaction() == Interaction.REQUEST_RESPONSE) ? this.exchange.lentThread() : null);
 		CallFailures decoder = new CallFailures(this.responder.requestId(), method.isIdempotent());
 		boolean forwarded = this.forwarding != null;
 		// A local call puts its own entries over those of the web filters. A forwarded
 		// call would take its deadline and its token from them
 		UnaryOperator<Context> context = (ofFilters) -> forwarded ? Context.empty() : ofFilters;
 		if (method.interaction() == Interaction.REQUEST_STREAM) {
-			Flux<byte[]> items = acceptor.requestStream(this.head.peer(), this.caller, request.payload())
+			Flux<byte[]> items = acceptor.requestStream(request.payload())
 				.map(method::result)
 				.transform(Operators.<byte[], byte[]>lift((source, subscriber) -> Operators.serialize(subscriber)))
 				.contextWrite(context);
 			boolean lacksWorker = this.forwarding != null && !this.forwarding.isServed(this.path.contract());
 			return this.responder.sendEvents(items, lacksWorker, forwarded, decoder);
 		}
+		// A one-way call outlives its request, so it gets only the thread-locals
 		Mono<HttpReply> reply = (method.interaction() == Interaction.FIRE_AND_FORGET)
-				? acceptor.fireAndForget(this.head.peer(), this.caller, request.payload())
+				? acceptor.requestResponse(request.payload())
+					.contextWrite(ThreadLocals::of)
 					.onErrorMap(decoder)
 					.then(Mono.fromSupplier(() -> HttpReply.empty(HttpStatus.ACCEPTED)))
-				: acceptor.requestResponse(this.head.peer(), this.caller, request.payload(), this.exchange.lentThread())
+				: acceptor.requestResponse(request.payload())
 					.map(method::result)
 					.defaultIfEmpty(new byte[0])
 					.map((json) -> this.responder.hold(reply(json)))

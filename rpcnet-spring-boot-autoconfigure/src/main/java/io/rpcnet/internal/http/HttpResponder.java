@@ -13,6 +13,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import io.rpcnet.RpcException;
+import io.rpcnet.internal.call.RpcPeer;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.log.Printable;
 import io.rpcnet.internal.wire.CallMetadata;
@@ -52,6 +53,10 @@ final class HttpResponder {
 		return this.requestId;
 	}
 
+	RpcPeer.Link link() {
+		return this.unread;
+	}
+
 	RequestBody body() {
 		return this.body;
 	}
@@ -83,8 +88,8 @@ final class HttpResponder {
 	 * @throws RpcException if that memory is exhausted
 	 */
 	HttpReply hold(HttpReply reply) {
-		if (reply.body().length > RequestBody.SMALL && !this.unread.tryAdd(reply.body().length)) {
-			throw UnreadResponse.noMemory();
+		if (reply.body().length > RequestBody.SMALL) {
+			this.unread.add(reply.body().length);
 		}
 		return reply;
 	}

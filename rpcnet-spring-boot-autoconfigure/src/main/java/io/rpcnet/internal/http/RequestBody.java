@@ -15,9 +15,11 @@ import reactor.util.context.Context;
 import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
-import io.rpcnet.internal.frame.PayloadMemory;
 import io.rpcnet.internal.http.catalog.HttpRejection;
 import io.rpcnet.internal.http.catalog.HttpSettings;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Account;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 import io.rpcnet.internal.thread.RpcScheduler;
 import io.rpcnet.internal.wire.NotExecutedException;
 
@@ -34,7 +36,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 	static final int SMALL = 8 * 1024;
 
 	/**
-	 * How often a body counts toward the {@link PayloadMemory}, which has room for three
+	 * How often a body counts toward the {@link MemoryBudget}, which has room for three
 	 * times its payloads. Decoding a JSON string takes up to eight times its size.
 	 */
 	private static final long WEIGHT = 3;
@@ -67,10 +69,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 
 	private int size;
 
-	private long reserved;
-
-	private Runnable inUse = () -> {
-	};
+	private Reservation memory = MemoryBudget.OF_PROCESS.requests().reserve();
 
 	private int sizeAtLastStep;
 
@@ -189,12 +188,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 	}
 
 	private boolean reserve(int capacity) {
-		if (capacity <= SMALL) {
-			return true;
-		}
-		boolean granted = PayloadMemory.OF_PROCESS.tryReserve(this.reserved, WEIGHT * capacity - this.reserved);
-		this.reserved = granted ? WEIGHT * capacity : 0;
-		return granted;
+		return capacity <= SMALL || this.memory.tryGrowTo(WEIGHT * capacity);
 	}
 
 	@Override
@@ -220,7 +214,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 		}
 		release();
 		if (this.size > SMALL) {
-			this.inUse = PayloadMemory.OF_PROCESS.use(WEIGHT * this.size);
+			this.memory = MemoryBudget.OF_PROCESS.reserve(Account.LARGE_REQUESTS, WEIGHT * this.size);
 		}
 		return (collected.length == this.size) ? collected : Arrays.copyOf(collected, this.size);
 	}
@@ -274,7 +268,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 
 	// A body for which the heap can never have room must not be retried
 	private long limit() {
-		return Math.min(this.settings.maxPayload(), PayloadMemory.OF_PROCESS.reservable() / WEIGHT);
+		return Math.min(this.settings.maxPayload(), MemoryBudget.OF_PROCESS.largestPayload() / WEIGHT);
 	}
 
 	private HttpRejection tooLarge() {
@@ -287,11 +281,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 	/** Free the memory of the body, and ignore what else arrives. */
 	synchronized void release() {
 		this.bytes = null;
-		if (this.reserved > 0) {
-			PayloadMemory.OF_PROCESS.release(this.reserved);
-			this.reserved = 0;
-		}
-		this.inUse.run();
+		this.memory.release();
 	}
 
 }

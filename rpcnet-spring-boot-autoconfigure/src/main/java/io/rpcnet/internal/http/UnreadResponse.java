@@ -5,15 +5,16 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import io.rpcnet.RpcException;
-import io.rpcnet.RpcStatus;
-import io.rpcnet.internal.frame.PayloadMemory;
+import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Account;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 
 /**
  * Counts the part of a response that its client has not read toward the
- * {@link PayloadMemory}, and disconnects a client that stops reading. Thread-safe.
+ * {@link MemoryBudget}, and disconnects a client that stops reading. Thread-safe.
  */
-final class UnreadResponse implements StallWatch.Transfer {
+final class UnreadResponse implements StallWatch.Transfer, RpcPeer.Link {
 
 	private static final Logger logger = LoggerFactory.getLogger(HttpGateway.class);
 
@@ -26,9 +27,9 @@ final class UnreadResponse implements StallWatch.Transfer {
 
 	private final StallWatch watch;
 
-	private int parts;
+	private final Reservation memory = MemoryBudget.OF_PROCESS.reserve(Account.UNSENT_RESPONSES, 0);
 
-	private long reserved;
+	private int parts;
 
 	private long position;
 
@@ -44,19 +45,22 @@ final class UnreadResponse implements StallWatch.Transfer {
 		this.watch = watch;
 	}
 
-	/**
-	 * Add a part of the response.
-	 * @return false if there is no memory for it
-	 */
-	synchronized boolean tryAdd(int size) {
+	@Override
+	public long unsent() {
+		return this.memory.bytes();
+	}
+
+	@Override
+	public boolean admitsResponse(int size) {
+		return cost(size) == 0 || MemoryBudget.OF_PROCESS.hasRoomForResponse(unsent());
+	}
+
+	/** Add a part of the response. */
+	synchronized void add(int size) {
 		if (this.released) {
-			return true;
+			return;
 		}
-		long cost = cost(size);
-		if (cost > 0 && !PayloadMemory.OF_PROCESS.tryReserve(0, cost)) {
-			return false;
-		}
-		this.reserved += cost;
+		this.memory.add(cost(size));
 		if (this.parts++ == 0) {
 			this.lastProgress = System.nanoTime();
 		}
@@ -64,27 +68,18 @@ final class UnreadResponse implements StallWatch.Transfer {
 			this.watched = true;
 			this.watch.add(this);
 		}
-		return true;
 	}
 
 	/** Remove a part that has been written. */
 	synchronized void remove(int size) {
 		if (!this.released) {
 			this.parts--;
-			free(cost(size));
+			this.memory.add(-cost(size));
 		}
 	}
 
-	// A part that exceeds the whole memory exists already, and is sent if it is alone
 	private static long cost(int size) {
-		return (size > RequestBody.SMALL) ? Math.min(size, PayloadMemory.OF_PROCESS.reservable()) : 0;
-	}
-
-	private void free(long cost) {
-		if (cost > 0) {
-			this.reserved -= cost;
-			PayloadMemory.OF_PROCESS.release(cost);
-		}
+		return (size > RequestBody.SMALL) ? size : 0;
 	}
 
 	@Override
@@ -108,23 +103,17 @@ final class UnreadResponse implements StallWatch.Transfer {
 			this.lastProgress = now;
 		}
 		long stalled = now - this.lastProgress;
-		return stalled > this.timeout.toNanos() || (this.reserved > 0 && stalled > TIMEOUT_WITHOUT_MEMORY.toNanos()
-				&& !PayloadMemory.OF_PROCESS.isFree());
+		return stalled > this.timeout.toNanos() || (unsent() > 0 && stalled > TIMEOUT_WITHOUT_MEMORY.toNanos()
+				&& !(MemoryBudget.OF_PROCESS.requests().isFree() && MemoryBudget.OF_PROCESS.expectsRoomForResponse(0)));
 	}
 
 	/** Free all memory, because the exchange has ended. */
 	synchronized void release() {
 		this.released = true;
-		free(this.reserved);
+		this.memory.release();
 		if (this.watched) {
 			this.watch.remove(this);
 		}
-	}
-
-	static RpcException noMemory() {
-		return new RpcException(RpcStatus.RESOURCE_EXHAUSTED,
-				"The node has no memory left for the response, because other clients have not read theirs.",
-				RpcStatus.RESOURCE_EXHAUSTED.type(), true, null, null);
 	}
 
 }

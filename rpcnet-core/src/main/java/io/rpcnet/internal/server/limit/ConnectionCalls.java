@@ -41,7 +41,7 @@ public final class ConnectionCalls {
 	/**
 	 * Give a call a place, and return it for {@link #end}.
 	 */
-	int begin(SlotSubscriber<?> call) {
+	int begin(InFlightCall call) {
 		while (true) {
 			Row[] current = this.rows;
 			int size = size(current);
@@ -92,16 +92,16 @@ public final class ConnectionCalls {
 	}
 
 	/** Return the calls that have not ended. */
-	Stream<SlotSubscriber<?>> calls() {
+	Stream<InFlightCall> calls() {
 		return Stream.of(this.rows)
-			.flatMap((row) -> IntStream.range(0, row.length()).<SlotSubscriber<?>>mapToObj(row::get))
+			.flatMap((row) -> IntStream.range(0, row.length()).<InFlightCall>mapToObj(row::get))
 			.filter((call) -> call != null && !call.isOver());
 	}
 
 	/**
 	 * Mark the connection as closed. Fire-and-forget requests continue.
 	 */
-	void close() {
+	public void close() {
 		// Set this first: a call that ends frees its place, then reads it, so one of the
 		// two sees that no call is left
 		this.closed = true;
@@ -121,7 +121,7 @@ public final class ConnectionCalls {
 	/**
 	 * A row of places, whose length is a power of two.
 	 */
-	private static final class Row extends AtomicReferenceArray<@Nullable SlotSubscriber<?>> {
+	private static final class Row extends AtomicReferenceArray<@Nullable InFlightCall> {
 
 		private Row(int length) {
 			super(length);
@@ -131,13 +131,13 @@ public final class ConnectionCalls {
 			return place & (length() - 1);
 		}
 
-		private boolean take(int place, SlotSubscriber<?> call) {
+		private boolean take(int place, InFlightCall call) {
 			int index = index(place);
 			return get(index) == null && compareAndSet(index, null, call);
 		}
 
 		private boolean isOpen(int place) {
-			SlotSubscriber<?> call = get(index(place));
+			InFlightCall call = get(index(place));
 			return call != null && !call.isOver();
 		}
 

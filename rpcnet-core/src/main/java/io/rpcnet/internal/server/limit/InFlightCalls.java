@@ -47,7 +47,7 @@ public final class InFlightCalls {
 	 * @return the number
 	 */
 	public int requests() {
-		return count(SlotSubscriber::isSingle);
+		return count(InFlightCall::isSingle);
 	}
 
 	/**
@@ -67,11 +67,11 @@ public final class InFlightCalls {
 		return new TreeMap<>(this.cancelledHandlers);
 	}
 
-	void addCancelledHandler(String route) {
+	public void addCancelledHandler(String route) {
 		this.cancelledHandlers.merge(route, 1, Integer::sum);
 	}
 
-	void removeCancelledHandler(String route) {
+	public void removeCancelledHandler(String route) {
 		this.cancelledHandlers.computeIfPresent(route, (key, count) -> (count > 1) ? count - 1 : null);
 	}
 
@@ -146,7 +146,7 @@ public final class InFlightCalls {
 	 * @param returned whether it is a one-way call of a typed client, whose method has
 	 * returned
 	 */
-	boolean isRejecting(boolean returned) {
+	public boolean isRejecting(boolean returned) {
 		return returned ? this.rejectingOneWay : this.rejecting;
 	}
 
@@ -159,7 +159,7 @@ public final class InFlightCalls {
 		this.refusal = reason;
 	}
 
-	@Nullable String refusal() {
+	public @Nullable String refusal() {
 		return this.refusal;
 	}
 
@@ -169,7 +169,7 @@ public final class InFlightCalls {
 	 * @return how many there were
 	 */
 	public int cutRequests(RpcException failure) {
-		return cut(SlotSubscriber::isSingle, failure);
+		return cut(InFlightCall::isSingle, failure);
 	}
 
 	/**
@@ -181,7 +181,7 @@ public final class InFlightCalls {
 		return cut((call) -> !call.isSingle(), failure);
 	}
 
-	private int cut(Predicate<SlotSubscriber<?>> which, RpcException failure) {
+	private int cut(Predicate<InFlightCall> which, RpcException failure) {
 		List<Runnable> interrupts = new ArrayList<>();
 		this.deferredInterrupts.set(interrupts);
 		try {
@@ -207,11 +207,11 @@ public final class InFlightCalls {
 		}
 	}
 
-	private int count(Predicate<SlotSubscriber<?>> which) {
+	private int count(Predicate<InFlightCall> which) {
 		return (int) this.connections.stream().flatMap(ConnectionCalls::calls).filter(which).count();
 	}
 
-	public ConnectionCalls connect() {
+	ConnectionCalls connect() {
 		ConnectionCalls connection = new ConnectionCalls(this);
 		this.connections.add(connection);
 		return connection;

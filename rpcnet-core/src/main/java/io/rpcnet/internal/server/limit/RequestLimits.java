@@ -1,15 +1,13 @@
 package io.rpcnet.internal.server.limit;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.internal.contract.Contract;
-import io.rpcnet.internal.contract.ContractMethod;
-import io.rpcnet.internal.contract.Interaction;
+import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.memory.MemoryBudget;
 
 /**
  * Limits how many requests may be in flight, per connection and in total. Streams and
@@ -17,11 +15,15 @@ import io.rpcnet.internal.contract.Interaction;
  */
 public final class RequestLimits {
 
+	private static final int MAX_ROUTES = 10_000;
+
 	private final int maxPerConnection;
 
 	private final Slots concurrent = new Slots(Slots.UNLIMITED);
 
 	private final InFlightCalls open;
+
+	private final Set<String> largeResponses = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * Create the limits of a listener.
@@ -66,7 +68,7 @@ public final class RequestLimits {
 	/** Create the limits of a new connection. */
 	public Connection connect(boolean followsReadiness) {
 		return new Connection(new Slots(this.maxPerConnection), new Slots(this.maxPerConnection), this.concurrent,
-				this.open, followsReadiness);
+				this.open.connect(), this.largeResponses, followsReadiness);
 	}
 
 	/**
@@ -75,56 +77,32 @@ public final class RequestLimits {
 	 * @param own the slots of the connection
 	 * @param oneWay as many slots again, so that one-way calls take no room from others
 	 * @param shared the slots of all connections
+	 * @param calls must be closed with the connection
+	 * @param largeResponses the routes that have had a response in fragments
 	 * @param followsReadiness whether the client has asked for readiness notices
 	 */
-	public record Connection(Slots own, Slots oneWay, Slots shared, InFlightCalls open, boolean followsReadiness) {
+	public record Connection(Slots own, Slots oneWay, Slots shared, ConnectionCalls calls, Set<String> largeResponses,
+			boolean followsReadiness) {
 
-		/** Return these limits as a one-way call sees them. */
-		public Connection ofOneWayCall() {
-			return new Connection(this.oneWay, this.oneWay, this.shared, this.open, this.followsReadiness);
+		/** Return the in-flight calls of all connections. */
+		public InFlightCalls open() {
+			return this.calls.all;
 		}
 
-		/**
-		 * Wrap the responder of the connection, so that it gets only requests within the
-		 * limits.
-		 * @param rejector creates the errors for all others
-		 */
-		public RSocket limit(RSocket responder, LimitedRSocket.Rejector rejector) {
-			return new LimitedRSocket(responder, this, this.open.connect(), rejector);
-		}
-
-		/**
-		 * Take the slots of a call that is about to free them, for its handler that is
-		 * still running.
-		 * @return frees the slots, to be run once
-		 */
-		public Runnable hold(ContractMethod method, @Nullable HandlerLimit limit) {
-			return hold(method, limit, new ArrayList<>(List.of(this.own)));
-		}
-
-		/**
-		 * Take the same slots, except that of the connection. A future may never
-		 * complete, and must not use up a limit that the application has not set.
-		 * @return frees the slots, to be run once
-		 */
-		public Runnable holdForFuture(ContractMethod method, @Nullable HandlerLimit limit) {
-			return hold(method, limit, new ArrayList<>());
-		}
-
-		private Runnable hold(ContractMethod method, @Nullable HandlerLimit limit, List<Slots> held) {
-			if (this.shared.isLimited() && method.interaction() != Interaction.REQUEST_CHANNEL
-					&& !Contract.isBuiltIn(method.route())) {
-				held.add(this.shared);
+		// Bounded, because a director's workers may respond to any route
+		void recordLargeResponse(String route) {
+			if (this.largeResponses.size() < MAX_ROUTES) {
+				this.largeResponses.add(route);
 			}
-			for (HandlerLimit each = limit; each != null; each = each.parent()) {
-				held.add(each.slots());
-			}
-			held.forEach(Slots::takeBeyondLimit);
-			this.open.addCancelledHandler(method.route());
-			return () -> {
-				held.forEach(Slots::giveBack);
-				this.open.removeCancelledHandler(method.route());
-			};
+		}
+
+		/**
+		 * Return whether to execute a call now, or else its response might be dropped.
+		 * @param link the way to its caller
+		 */
+		public boolean expectsRoomForResponse(String route, RpcPeer.Link link) {
+			return !this.largeResponses.contains(route)
+					|| MemoryBudget.OF_PROCESS.expectsRoomForResponse(link.unsent());
 		}
 
 	}
@@ -167,10 +145,6 @@ public final class RequestLimits {
 				before = this.taken.get();
 			}
 			return false;
-		}
-
-		void takeBeyondLimit() {
-			this.taken.incrementAndGet();
 		}
 
 		void giveBack() {

@@ -15,7 +15,7 @@ import reactor.core.publisher.Sinks;
 
 import io.rpcnet.RpcContract;
 import io.rpcnet.RpcService;
-import io.rpcnet.internal.frame.PayloadMemory;
+import io.rpcnet.internal.memory.MemoryBudget;
 
 /**
  * A node that offers a contract over HTTP, for a process with a small heap.
@@ -93,12 +93,7 @@ public class WebVictimApplication {
 
 		/** Return how many bytes of the memory for payloads can still be reserved. */
 		public long freeMemory() {
-			long reserved = 0;
-			for (long size = 1L << 30; size > 0; size /= 2) {
-				reserved += PayloadMemory.OF_PROCESS.tryReserve(0, size) ? size : 0;
-			}
-			PayloadMemory.OF_PROCESS.release(reserved);
-			return reserved;
+			return MemoryBudget.OF_PROCESS.largestPayload() - MemoryBudget.OF_PROCESS.used();
 		}
 
 	}

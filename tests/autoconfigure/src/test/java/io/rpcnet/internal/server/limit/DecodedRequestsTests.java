@@ -48,19 +48,21 @@ import io.rpcnet.RpcMethod;
 import io.rpcnet.RpcService;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.client.ImportRpcClients;
-import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Account;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests that each kind of request counts for the {@link DecodedMemory}, and no longer
- * than its call.
+ * Tests that each kind of request counts for the {@link MemoryBudget}, and no longer than
+ * its call.
  */
 class DecodedRequestsTests {
 
-	private static final DecodedMemory memory = DecodedMemory.OF_PROCESS;
+	private static final MemoryBudget memory = MemoryBudget.OF_PROCESS;
 
 	private static final List<Map<String, Integer>> ROWS = rows(2000);
 
@@ -168,7 +170,7 @@ class DecodedRequestsTests {
 	@Test
 	void whenMemoryIsFullThenLargeRequestsAreRetriedAndSmallOnesPass() throws Exception {
 		service.release.complete(1);
-		Reservation all = memory.tryReserve(Runtime.getRuntime().maxMemory(), 0, Long.MAX_VALUE);
+		Reservation all = memory.reserve(Account.VALUES, Runtime.getRuntime().maxMemory());
 		CompletableFuture<Integer> large = imports.blocking(ROWS).toFuture();
 		try {
 			assertThat(imports.blocking(rows(10)).block(SOON)).isEqualTo(1);
@@ -186,7 +188,7 @@ class DecodedRequestsTests {
 	@Test
 	void rawRequestCountsAndIsRetriedWhileOthersTakeTheMemory() {
 		ByteBuf largest = Unpooled.wrappedBuffer(new byte[100_000]);
-		List<Reservation> others = Stream.generate(() -> memory.tryReserveUndecoded(largest))
+		List<Reservation> others = Stream.generate(() -> memory.tryReserveSmallRequest(largest.readableBytes()))
 			.takeWhile(Objects::nonNull)
 			.toList();
 		CompletableFuture<Integer> raw = imports.raw(largest.array()).toFuture();

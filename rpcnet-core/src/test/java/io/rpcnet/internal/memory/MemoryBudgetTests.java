@@ -1,4 +1,4 @@
-package io.rpcnet.internal.server.limit;
+package io.rpcnet.internal.memory;
 
 import java.util.Collections;
 import java.util.List;
@@ -11,15 +11,15 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.codec.Format;
-import io.rpcnet.internal.server.limit.DecodedMemory.Reservation;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests for {@link DecodedMemory}.
+ * Tests for {@link MemoryBudget}.
  */
-class DecodedMemoryTests {
+class MemoryBudgetTests {
 
 	private static final int HEAP = 16 * 1024 * 1024;
 
@@ -30,7 +30,7 @@ class DecodedMemoryTests {
 		.value(new ParameterizedTypeReference<List<Map<String, Integer>>>() {
 		});
 
-	private final DecodedMemory memory = new DecodedMemory(HEAP);
+	private final MemoryBudget memory = new MemoryBudget(HEAP);
 
 	@Test
 	void quarterOfTheHeapFitsButNotTwice() {
@@ -63,14 +63,14 @@ class DecodedMemoryTests {
 	@Test
 	void buffersAreReturnedAfterDecoding() {
 		ValueCodec text = Format.JSON.value(String.class);
-		Reservation reservation = this.memory.tryReserve(text, text.encode("x".repeat(HEAP / 8)));
+		Reservation reservation = this.memory.tryReserveValues(text, text.encode("x".repeat(HEAP / 8)));
 		assertThat(this.memory.used()).isGreaterThan(HEAP / 4);
 		reservation.decoded();
 		assertThat(this.memory.used()).isLessThan(HEAP / 7);
 	}
 
 	private Reservation reserve(int decoded) {
-		return this.memory.tryReserve(maps, maps.encode(Collections.nCopies(decoded / MAP, Map.of("a", 1))));
+		return this.memory.tryReserveValues(maps, maps.encode(Collections.nCopies(decoded / MAP, Map.of("a", 1))));
 	}
 
 }

@@ -3,23 +3,22 @@ package io.rpcnet.internal.server.limit;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.rsocket.Payload;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Subscription;
 import reactor.core.CoreSubscriber;
-import reactor.core.publisher.Operators;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.server.limit.RequestLimits.Slots;
+import io.rpcnet.internal.frame.FrameLimits;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
- * A call that holds one or two slots. It gives them back once: before its response is
- * sent, so that the caller can call again, or when it fails, is cancelled or cut.
- *
- * @param <T> the type of the response
+ * A call from its arrival to its last response, whether this node handles or forwards it.
+ * It subscribes to the responses, so that it can return the {@link Permits} before the
+ * last one is sent, and so that a drain can count and cut the call.
  */
-final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>, Subscription {
+public final class InFlightCall extends AtomicInteger implements CoreSubscriber<Payload>, Subscription {
 
 	private static final int OPEN = 0;
 
@@ -27,52 +26,53 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 
 	private static final int CUT = 2;
 
-	private final CoreSubscriber<? super T> actual;
+	private final CoreSubscriber<? super Payload> actual;
 
-	private final Slots own;
+	private final Permits permits;
 
-	private final @Nullable Slots shared;
-
-	private final ConnectionCalls calls;
+	private final String route;
 
 	private final boolean once;
 
 	private final int place;
 
+	private boolean hasItems;
+
 	private volatile @Nullable Subscription subscription;
 
-	SlotSubscriber(CoreSubscriber<? super T> actual, Slots own, @Nullable Slots shared, ConnectionCalls calls,
-			boolean once) {
+	/**
+	 * Count a call that has its slots.
+	 * @param once whether it has at most one response
+	 */
+	public InFlightCall(CoreSubscriber<? super Payload> actual, Permits permits, String route, boolean once) {
 		this.actual = actual;
-		this.own = own;
-		this.shared = shared;
-		this.calls = calls;
+		this.permits = permits;
+		this.route = route;
 		this.once = once;
-		this.place = calls.begin(this);
+		this.place = calls().begin(this);
 	}
 
-	/**
-	 * Give the slots back, unless this was done before.
-	 */
-	void end() {
-		end(ENDED, true);
+	private ConnectionCalls calls() {
+		return this.permits.limits().calls();
+	}
+
+	private void end() {
+		if (end(ENDED, true)) {
+			this.permits.responded();
+		}
 	}
 
 	private boolean end(int how, boolean counts) {
 		// Count first, so that a drain that sees no in-flight call also sees all that
 		// have ended
-		boolean counted = counts && get() == OPEN && this.calls.all.addFinished();
+		boolean counted = counts && get() == OPEN && calls().all.addFinished();
 		if (!compareAndSet(OPEN, how)) {
 			if (counted) {
-				this.calls.all.removeFinished();
+				calls().all.removeFinished();
 			}
 			return false;
 		}
-		this.own.giveBack();
-		if (this.shared != null) {
-			this.shared.giveBack();
-		}
-		this.calls.end(this.place);
+		calls().end(this.place);
 		return true;
 	}
 
@@ -84,12 +84,10 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 		return this.once;
 	}
 
-	/**
-	 * Reject the call before the responder sees it.
-	 */
-	void reject(Throwable failure) {
+	/** End a call that is rejected on arrival, and is never subscribed. */
+	public void withdraw() {
 		end(ENDED, false);
-		Operators.error(this.actual, failure);
+		this.permits.responded();
 	}
 
 	/**
@@ -103,6 +101,7 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 			return false;
 		}
 		upstream.cancel();
+		this.permits.responded();
 		this.actual.onError(WireErrors.encode(failure, null));
 		return true;
 	}
@@ -119,9 +118,16 @@ final class SlotSubscriber<T> extends AtomicInteger implements CoreSubscriber<T>
 	}
 
 	@Override
-	public void onNext(T item) {
+	public void onNext(Payload item) {
+		if (item.data().readableBytes() > FrameLimits.FRAGMENT_SIZE) {
+			this.permits.limits().recordLargeResponse(this.route);
+		}
 		if (this.once) {
 			end();
+		}
+		else if (!this.hasItems) {
+			this.hasItems = true;
+			this.permits.streamBegun();
 		}
 		if (get() != CUT) {
 			this.actual.onNext(item);

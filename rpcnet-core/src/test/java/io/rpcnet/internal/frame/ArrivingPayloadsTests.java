@@ -11,6 +11,7 @@ import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.util.AttributeKey;
 import io.netty.util.concurrent.MockTicker;
 import io.netty.util.concurrent.Ticker;
+import io.rsocket.frame.CancelFrameCodec;
 import io.rsocket.frame.ErrorFrameCodec;
 import io.rsocket.frame.FrameHeaderCodec;
 import io.rsocket.frame.FrameType;
@@ -22,25 +23,28 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 import io.rpcnet.internal.log.WarningThrottle;
+import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.memory.MemoryBudget.Account;
+import io.rpcnet.internal.memory.MemoryBudget.Reservation;
 import io.rpcnet.internal.wire.FrameAllocator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link PayloadMemory} and {@link InboundPacer}, with the connections of a
- * node whose heap has 80 fragments, and a mock clock.
+ * Tests for {@link MemoryBudget} and {@link InboundPacer}, with the connections of a node
+ * whose heap has 80 fragments, and a mock clock.
  */
-class PayloadMemoryTests {
+class ArrivingPayloadsTests {
 
 	private static final int FRAGMENT = 128 * 1024;
 
 	private static final int MAX = 0xFFFFFF;
 
-	private static final AttributeKey<Boolean> BEGUN = AttributeKey.valueOf(PayloadMemoryTests.class, "begun");
+	private static final AttributeKey<Boolean> BEGUN = AttributeKey.valueOf(ArrivingPayloadsTests.class, "begun");
 
 	private final MockTicker clock = Ticker.newMockTicker();
 
-	private final PayloadMemory memory = new PayloadMemory(80 * FRAGMENT);
+	private final MemoryBudget memory = new MemoryBudget(320 * FRAGMENT);
 
 	private final List<EmbeddedChannel> channels = new ArrayList<>();
 
@@ -53,30 +57,31 @@ class PayloadMemoryTests {
 
 	@Test
 	void reservationThatDoesNotFitLeavesItsMemoryToTheOther() {
-		PayloadMemory small = new PayloadMemory(800);
-		long half = small.reservable() / 2;
-		assertThat(small.tryReserve(0, half)).isTrue();
-		assertThat(small.tryReserve(0, half)).isTrue();
-		assertThat(small.tryReserve(half, half)).isFalse();
-		assertThat(small.tryReserve(half, half)).isTrue();
-		assertThat(small.tryReserve(0, 1)).isFalse();
+		long half = this.memory.largestPayload() / 2;
+		Reservation first = this.memory.requests().reserve();
+		Reservation second = this.memory.requests().reserve();
+		assertThat(first.tryGrowTo(half)).isTrue();
+		assertThat(second.tryGrowTo(half)).isTrue();
+		assertThat(first.tryGrowTo(2 * half)).isFalse();
+		assertThat(second.tryGrowTo(2 * half)).isTrue();
+		assertThat(first.tryGrowTo(1)).isFalse();
 	}
 
 	@Test
 	void whenMuchIsInUseThenPeersWaitWithFragmentsAndNothingElse() {
-		Runnable end = this.memory.use(31 * FRAGMENT);
+		Reservation end = this.memory.reserve(Account.LARGE_REQUESTS, 31 * FRAGMENT);
 		ByteBuf probe = probe();
 		receive(this.peer, probe);
 		assertThat(sent(this.peer)).isEmpty();
 		receive(this.peer, KeepAliveFrameCodec.encode(FrameAllocator.INSTANCE, true, 0, Unpooled.EMPTY_BUFFER));
 		assertThat(sent(this.peer)).containsExactly("0:KEEPALIVE");
-		end.run();
+		end.release();
 		assertThat(sent(this.peer)).containsExactly("0:KEEPALIVE");
 	}
 
 	@Test
 	void whenMemoryStaysInUseThenPeersGoOnBeforeTheyLosePatience() {
-		this.memory.use(31 * FRAGMENT);
+		this.memory.reserve(Account.LARGE_REQUESTS, 31 * FRAGMENT);
 		receive(this.peer, probe());
 		pass(Duration.ofMillis(3999));
 		assertThat(sent(this.peer)).isEmpty();
@@ -100,14 +105,14 @@ class PayloadMemoryTests {
 	@Test
 	void whenPayloadsInUseEndThenOnePeerGoesOnThoughHalvesTakeMuch() {
 		EmbeddedChannel other = connect();
-		Runnable end = this.memory.use(12 * FRAGMENT);
+		Reservation end = this.memory.reserve(Account.LARGE_REQUESTS, 12 * FRAGMENT);
 		fragments(this.peer, 1, 14);
 		fragments(other, 1, 13);
 		receive(this.peer, probe());
 		receive(other, probe());
 		fragments(this.peer, 1, 5);
 		assertThat(sent(this.peer)).isEmpty();
-		end.run();
+		end.release();
 		assertThat(sent(this.peer)).containsExactly("0:KEEPALIVE");
 		assertThat(sent(other)).isEmpty();
 	}
@@ -174,16 +179,59 @@ class PayloadMemoryTests {
 		receive(this.peer, probe());
 		last(this.peer, 1);
 		assertThat(sent(this.peer)).containsExactly("0:KEEPALIVE");
-		assertThat(this.memory.tryReserve(0, 25 * FRAGMENT)).isTrue();
-		assertThat(this.memory.tryReserve(0, 5 * FRAGMENT)).isFalse();
+		assertThat(this.memory.requests().reserve().tryGrowTo(25 * FRAGMENT)).isTrue();
+		assertThat(this.memory.requests().reserve().tryGrowTo(5 * FRAGMENT)).isFalse();
+	}
+
+	@Test
+	void requestsLeaveTheRoomOfUnsentResponses() {
+		this.memory.reserve(Account.LARGE_REQUESTS, this.memory.largestPayload());
+		assertThat(respondUntilRefused()).isEqualTo(61);
+	}
+
+	@Test
+	void requestsNeverPauseResponses() {
+		this.memory.reserve(Account.LARGE_REQUESTS, this.memory.largestPayload());
+		EmbeddedChannel server = connect(FrameLimits.CLIENT);
+		call(server, 1);
+		responseFragments(server, 1, 25);
+		receive(server, probe());
+		last(server, 1);
+		assertThat(sent(server)).containsExactly("0:KEEPALIVE");
+	}
+
+	@Test
+	void lateFragmentsOfManyCancelledCallsTakeNoMemory() {
+		EmbeddedChannel server = connect(FrameLimits.CLIENT);
+		for (int streamId = 1; streamId < 600; streamId += 2) {
+			call(server, streamId);
+			server.pipeline()
+				.get(FrameConnection.class)
+				.sendFrame(streamId, CancelFrameCodec.encode(FrameAllocator.INSTANCE, streamId));
+		}
+		sent(server);
+		responseFragments(server, 1, 1);
+		assertThat(this.memory.used()).isZero();
+	}
+
+	private void call(EmbeddedChannel server, int streamId) {
+		server.pipeline()
+			.get(FrameConnection.class)
+			.sendFrame(streamId, RequestResponseFrameCodec.encode(FrameAllocator.INSTANCE, streamId, false, null,
+					Unpooled.EMPTY_BUFFER));
+		sent(server);
+	}
+
+	private void responseFragments(EmbeddedChannel server, int streamId, int count) {
+		server.attr(BEGUN).set(true);
+		fragments(server, streamId, count);
 	}
 
 	/** Returns how many fragments another connection can leave unsent. */
 	private int respondUntilRefused() {
-		UnsentResponses responses = new UnsentResponses(this.memory, () -> {
-		});
+		Reservation responses = this.memory.reserve(Account.UNSENT_RESPONSES, 0);
 		int count = 0;
-		while (responses.refusal(FRAGMENT + 1) == null) {
+		while (this.memory.hasRoomForResponse(responses.bytes())) {
 			responses.add(FRAGMENT);
 			count++;
 		}
@@ -191,16 +239,21 @@ class PayloadMemoryTests {
 	}
 
 	private EmbeddedChannel connect() {
+		return connect(FrameLimits.SERVER);
+	}
+
+	private EmbeddedChannel connect(String side) {
 		EmbeddedChannel channel = EmbeddedChannel.builder().ticker(this.clock).build();
-		FrameConnection connection = new FrameConnection(channel,
-				new FrameLimits(MAX, MAX, MAX, 100, FrameLimits.SERVER),
+		FrameConnection connection = new FrameConnection(channel, new FrameLimits(MAX, MAX, MAX, 100, side),
 				new WarningThrottle(LoggerFactory.getLogger(getClass())), this.clock::nanoTime, this.memory);
 		channel.pipeline().addLast(connection);
 		connection.receive()
-			.filter(PayloadMemoryTests::isKeepalive)
+			.filter(ArrivingPayloadsTests::isKeepalive)
 			.subscribe((frame) -> connection.sendFrame(0, frame), (ex) -> {
 			});
-		channel.writeInbound(Unpooled.wrappedBuffer(RawPeer.setup()));
+		if (side.equals(FrameLimits.SERVER)) {
+			channel.writeInbound(Unpooled.wrappedBuffer(RawPeer.setup()));
+		}
 		this.channels.add(channel);
 		return channel;
 	}

@@ -1,7 +1,8 @@
 package io.rpcnet.internal.server.limit;
 
-import java.nio.charset.StandardCharsets;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -10,21 +11,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.CompositeByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import io.rsocket.RSocketErrorException;
-import io.rsocket.metadata.CompositeMetadataCodec;
-import io.rsocket.metadata.TaggingMetadataCodec;
-import io.rsocket.metadata.WellKnownMimeType;
-import io.rsocket.util.DefaultPayload;
+import io.rsocket.core.DefaultConnectionSetupPayload;
+import io.rsocket.frame.SetupFrameCodec;
+import io.rsocket.util.EmptyPayload;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.reactivestreams.Publisher;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -33,8 +38,18 @@ import reactor.test.StepVerifier;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import io.rpcnet.internal.call.OneWayAnswer;
-import io.rpcnet.internal.wire.WireErrors;
+import io.rpcnet.NodesExtension;
+import io.rpcnet.RpcContract;
+import io.rpcnet.RpcException;
+import io.rpcnet.RpcService;
+import io.rpcnet.RpcStatus;
+import io.rpcnet.internal.call.RpcPeer;
+import io.rpcnet.internal.server.RpcConnectionAcceptor;
+import io.rpcnet.internal.server.ServerRuntime;
+import io.rpcnet.internal.wire.CallMetadata;
+import io.rpcnet.internal.wire.OwnedPayload;
+import io.rpcnet.internal.wire.RouteMetadata;
+import io.rpcnet.internal.wire.RouteMetadata.Destination;
 
 import static io.rpcnet.Timeouts.SOON;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,57 +60,84 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class RequestLimitsTests {
 
-	private static final LimitedRSocket.Rejector REFUSAL = (payload, failure) -> WireErrors.encode(failure,
-			"request-1");
+	@RegisterExtension
+	private static final NodesExtension nodes = NodesExtension.standalone();
 
-	private final Pending pending = new Pending();
+	private static ConfigurableApplicationContext node;
+
+	private final Pending pending = node.getBean(Pending.class);
+
+	@BeforeAll
+	static void start() {
+		node = nodes.start(Server.class);
+	}
+
+	@AfterEach
+	void endCalls() {
+		this.pending.complete();
+		this.pending.opened.set(0);
+	}
+
+	private static RSocket connect(RequestLimits limits) {
+		ByteBuf setup = SetupFrameCodec.encode(UnpooledByteBufAllocator.DEFAULT, false, 1000, 1000,
+				CallMetadata.COMPOSITE_MIME_TYPE, "application/json", EmptyPayload.INSTANCE);
+		try {
+			return new RpcConnectionAcceptor(node.getBean(ServerRuntime.class), limits)
+				.accept(new DefaultConnectionSetupPayload(setup),
+						new RpcPeer(InetSocketAddress.createUnresolved("caller", 1), null, Runnable::run))
+				.block();
+		}
+		finally {
+			setup.release();
+		}
+	}
 
 	@Test
 	void whenConnectionHasTooManyThenOneMoreIsRejectedUntilOneEnds() {
-		RSocket connection = new RequestLimits(3, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
+		RSocket connection = connect(new RequestLimits(3, null, new InFlightCalls()));
 		connection.requestResponse(request("a.B.c")).subscribe();
-		Disposable stream = connection.requestStream(request("a.B.c")).subscribe();
-		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
+		Disposable stream = connection.requestStream(request("a.B.stream")).subscribe();
+		connection.requestChannel(Flux.just(request("a.B.channel"))).subscribe();
 		Flux.range(0, 3).flatMap((call) -> connection.fireAndForget(request("a.B.c"))).subscribe();
 		assertFull(connection, "'rpcnet.server.max-requests-per-connection'");
 		stream.dispose();
-		connection.requestStream(request("a.B.c")).subscribe();
-		assertRefused(connection.requestStream(request("a.B.c")));
+		connection.requestStream(request("a.B.stream")).subscribe();
+		assertRefused(connection.requestStream(request("a.B.stream")));
 		assertThat(this.pending.opened).hasValue(7);
 	}
 
 	@Test
 	void oneWayCallsLeaveTheSlotsOfOtherCallsFree() {
-		RSocket connection = new RequestLimits(1, null, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
-		OneWayAnswer.to(connection.fireAndForget(request("a.B.c"))).subscribe();
-		assertRefused(OneWayAnswer.to(connection.fireAndForget(request("a.B.c"))));
+		RSocket connection = connect(new RequestLimits(1, null, new InFlightCalls()));
+		connection.requestResponse(request("a.B.c", Destination.THIS_REGION_ONE_WAY)).subscribe();
+		assertRefused(connection.requestResponse(request("a.B.c", Destination.THIS_REGION_ONE_WAY)));
 		connection.requestResponse(request("a.B.c")).subscribe();
 		assertThat(this.pending.opened).hasValue(2);
 	}
 
 	private void assertFull(RSocket connection, String message) {
 		assertRefused(connection.requestResponse(request("a.B.c")), message);
-		assertRefused(connection.requestStream(request("a.B.c")), message);
-		assertRefused(connection.requestChannel(Flux.just(request("a.B.c"))), message);
+		assertRefused(connection.requestStream(request("a.B.stream")), message);
+		assertRefused(connection.requestChannel(Flux.just(request("a.B.channel"))), message);
 		StepVerifier.create(connection.fireAndForget(request("a.B.c"))).verifyComplete();
 	}
 
 	@Test
 	void otherConnectionsHaveSlotsOfTheirOwn() {
 		RequestLimits limits = new RequestLimits(1, null, new InFlightCalls());
-		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
+		RSocket connection = connect(limits);
 		connection.requestResponse(request("a.B.c")).subscribe();
 		assertRefused(connection.requestResponse(request("a.B.c")));
-		limits.connect().limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
+		connect(limits).requestResponse(request("a.B.c")).subscribe();
 		assertThat(this.pending.opened).hasValue(2);
 	}
 
 	@Test
 	void whenAllHaveTooManyThenOneMoreRequestIsRejected() {
 		RequestLimits limits = new RequestLimits(100, 2, new InFlightCalls());
-		limits.connect().limit(this.pending, REFUSAL).requestResponse(request("a.B.c")).subscribe();
-		limits.connect().limit(this.pending, REFUSAL).fireAndForget(request("a.B.c")).subscribe();
-		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
+		connect(limits).requestResponse(request("a.B.c")).subscribe();
+		connect(limits).fireAndForget(request("a.B.c")).subscribe();
+		RSocket connection = connect(limits);
 		assertRefused(connection.requestResponse(request("a.B.c")), "'rpcnet.server.max-concurrent-requests'");
 		StepVerifier.create(connection.fireAndForget(request("a.B.c"))).verifyComplete();
 		assertThat(this.pending.opened).hasValue(2);
@@ -106,62 +148,42 @@ class RequestLimitsTests {
 
 	@Test
 	void streamsDoNotCountForAllConnections() {
-		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
-		connection.requestStream(request("a.B.c")).subscribe();
-		connection.requestChannel(Flux.just(request("a.B.c"))).subscribe();
+		RSocket connection = connect(new RequestLimits(100, 1, new InFlightCalls()));
+		connection.requestStream(request("a.B.stream")).subscribe();
+		connection.requestChannel(Flux.just(request("a.B.channel"))).subscribe();
 		connection.requestResponse(request("a.B.c")).subscribe();
-		connection.requestStream(request("a.B.c")).subscribe();
+		connection.requestStream(request("a.B.stream")).subscribe();
 		assertThat(this.pending.opened).hasValue(4);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "rpcnet.Health.health", "rpcnet.Catalog.services" })
 	void builtInServicesAreAlwaysServed(String route) {
-		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
-		connection.requestResponse(request(route)).subscribe();
+		RSocket connection = connect(new RequestLimits(100, 1, new InFlightCalls()));
 		connection.requestResponse(request("a.B.c")).subscribe();
-		connection.requestResponse(request(route)).subscribe();
-		assertThat(this.pending.opened).hasValue(3);
+		StepVerifier.create(connection.requestResponse(request(route)))
+			.expectNextCount(1)
+			.expectComplete()
+			.verify(SOON);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "rpcnet.call", "rpcnetwork.A.b", "A.rpcnet.b", "" })
+	@ValueSource(strings = { "rpcnet.call", "rpcnetwork.A.b", "A.rpcnet.b" })
 	void otherServicesWithSuchANameCount(String route) {
-		RSocket connection = new RequestLimits(100, 1, new InFlightCalls()).connect().limit(this.pending, REFUSAL);
-		connection.requestResponse(request(route)).subscribe();
+		RSocket connection = connect(new RequestLimits(100, 1, new InFlightCalls()));
+		connection.requestResponse(request("a.B.c")).subscribe();
 		assertRefused(connection.requestResponse(request(route)));
-		assertRefused(connection.requestResponse(DefaultPayload.create("data", "no composite metadata")));
-		assertRefused(connection.requestResponse(DefaultPayload.create("data")));
 	}
 
-	@Test
-	void callerWithAResponseMayCallAgain() {
-		RSocket connection = new RequestLimits(1, 1, new InFlightCalls()).connect().limit(new RSocket() {
-
-			@Override
-			public Mono<Payload> requestResponse(Payload payload) {
-				return Mono.just(payload);
-			}
-
-		}, REFUSAL);
-		Mono<Payload> again = connection.requestResponse(request("a.B.c"))
-			.flatMap((answer) -> connection.requestResponse(request("a.B.c")));
-		StepVerifier.create(again.repeat(100)).expectNextCount(101).verifyComplete();
-	}
-
-	@Test
-	void whenHandlerThrowsThenItsSlotsAreFree() {
-		RSocket connection = new RequestLimits(1, 1, new InFlightCalls()).connect().limit(new RSocket() {
-
-			@Override
-			public Mono<Payload> requestResponse(Payload payload) {
-				throw new IllegalStateException("thrown");
-			}
-
-		}, REFUSAL);
-		for (int i = 0; i < 3; i++) {
-			StepVerifier.create(connection.requestResponse(request("a.B.c"))).verifyErrorMessage("thrown");
-		}
+	@ParameterizedTest
+	@ValueSource(strings = { "a.B.reactive", "a.B.blocking", "a.B.thrown" })
+	void callerWithAResponseMayCallAgain(String route) {
+		RSocket connection = connect(new RequestLimits(1, 1, new InFlightCalls()));
+		Mono.defer(() -> connection.requestResponse(request(route)))
+			.onErrorComplete((failure) -> failure.getMessage().contains("NOT_FOUND"))
+			.repeat(99)
+			.blockLast(SOON);
+		assertThat(this.pending.opened).hasValue(100);
 	}
 
 	@Test
@@ -169,7 +191,7 @@ class RequestLimitsTests {
 	void noSlotIsLostOrGivenBackTwiceHoweverCallsEnd() throws Exception {
 		int size = 16;
 		RequestLimits limits = new RequestLimits(size, size, new InFlightCalls());
-		RSocket connection = limits.connect().limit(this.pending, REFUSAL);
+		RSocket connection = connect(limits);
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		for (int round = 0; round < 3000; round++) {
 			race(threads, connection, round);
@@ -191,11 +213,11 @@ class RequestLimitsTests {
 	@Test
 	void callsBeginAndEndBesideStreamsThatStayOpen() {
 		InFlightCalls open = new InFlightCalls();
-		RSocket connection = new RequestLimits(100, null, open).connect().limit(this.pending, REFUSAL);
+		RSocket connection = connect(new RequestLimits(100, null, open));
 		Flux.range(0, 4).subscribe((call) -> connection.requestResponse(request("a.B.c")).subscribe());
-		Sinks.One<Payload> calls = this.pending.next;
+		Sinks.One<String> calls = this.pending.next;
 		this.pending.next = Sinks.one();
-		Flux.range(0, 8).subscribe((stream) -> connection.requestStream(request("a.B.c")).subscribe());
+		Flux.range(0, 8).subscribe((stream) -> connection.requestStream(request("a.B.stream")).subscribe());
 		calls.tryEmitEmpty();
 		for (int i = 0; i < 100; i++) {
 			connection.requestResponse(request("a.B.c")).subscribe().dispose();
@@ -208,7 +230,7 @@ class RequestLimitsTests {
 	@Tag("slow")
 	void callsThatBeginAtOnceAreAllCounted() throws Exception {
 		InFlightCalls open = new InFlightCalls();
-		RSocket connection = new RequestLimits(10_000, null, open).connect().limit(this.pending, REFUSAL);
+		RSocket connection = connect(new RequestLimits(10_000, null, open));
 		ExecutorService threads = Executors.newFixedThreadPool(8);
 		for (int i = 0; i < 8; i++) {
 			threads.execute(() -> {
@@ -224,15 +246,15 @@ class RequestLimitsTests {
 
 	private void race(ExecutorService threads, RSocket connection, int round) throws InterruptedException {
 		CountDownLatch done = new CountDownLatch(3);
-		Sinks.One<Payload> answer = Sinks.one();
+		Sinks.One<String> answer = Sinks.one();
 		this.pending.next = answer;
-		Disposable call = (round % 3 == 0) ? connection.requestStream(request("a.B.c")).subscribe((item) -> {
+		Disposable call = (round % 3 == 0) ? connection.requestStream(request("a.B.stream")).subscribe((item) -> {
 		}, (ex) -> {
 		}) : connection.requestResponse(request("a.B.c")).subscribe((item) -> {
 		}, (ex) -> {
 		});
-		List<Runnable> ends = List.of(call::dispose, () -> answer.tryEmitValue(DefaultPayload.create("answer")),
-				() -> answer.tryEmitError(new IllegalStateException("failed")));
+		List<Runnable> ends = List.of(call::dispose, () -> answer.tryEmitValue("answer"),
+				() -> answer.tryEmitError(new RpcException(RpcStatus.NOT_FOUND, "Failed")));
 		for (Runnable end : ends) {
 			threads.execute(() -> {
 				if (ThreadLocalRandom.current().nextBoolean()) {
@@ -283,57 +305,83 @@ class RequestLimitsTests {
 	}
 
 	private static Payload request(String route) {
-		ByteBuf routing = TaggingMetadataCodec.createTaggingContent(ByteBufAllocator.DEFAULT, List.of(route));
-		CompositeByteBuf metadata = ByteBufAllocator.DEFAULT.compositeBuffer();
-		CompositeMetadataCodec.encodeAndAddMetadata(metadata, ByteBufAllocator.DEFAULT,
-				WellKnownMimeType.MESSAGE_RSOCKET_ROUTING, routing);
-		Payload payload = DefaultPayload.create("data".getBytes(StandardCharsets.UTF_8),
-				ByteBufUtil.getBytes(metadata));
-		metadata.release();
-		return payload;
+		return request(route, Destination.THIS_REGION);
 	}
 
-	/**
-	 * Responds when it is told to.
-	 */
-	private static final class Pending implements RSocket {
+	private static Payload request(String route, Destination destination) {
+		return OwnedPayload.of(Unpooled.EMPTY_BUFFER, new RouteMetadata(route, 0, null).encode("id",
+				RouteMetadata.ANY_TIME, null, Map.of(), Map.of(), null, destination));
+	}
+
+	@RpcContract(name = "a.B")
+	interface Calls {
+
+		Mono<String> c();
+
+		Flux<String> stream();
+
+		Flux<String> channel(Flux<String> items);
+
+		Mono<Integer> reactive();
+
+		int blocking();
+
+		Mono<Integer> thrown();
+
+	}
+
+	/** Responds when the test says so. */
+	@RpcService
+	static class Pending implements Calls {
 
 		private final AtomicInteger opened = new AtomicInteger();
 
 		private final AtomicInteger open = new AtomicInteger();
 
-		private Sinks.One<Payload> next = Sinks.one();
+		private volatile Sinks.One<String> next = Sinks.one();
 
 		private void complete() {
-			this.next.tryEmitValue(DefaultPayload.create("answer"));
+			this.next.tryEmitValue("answer");
 			this.next = Sinks.one();
 		}
 
-		private Mono<Payload> answer() {
+		@Override
+		public Mono<String> c() {
 			this.opened.incrementAndGet();
 			this.open.incrementAndGet();
 			return this.next.asMono().doFinally((signal) -> this.open.decrementAndGet());
 		}
 
 		@Override
-		public Mono<Void> fireAndForget(Payload payload) {
-			return answer().then();
+		public Flux<String> stream() {
+			return c().flux();
 		}
 
 		@Override
-		public Mono<Payload> requestResponse(Payload payload) {
-			return answer();
+		public Flux<String> channel(Flux<String> items) {
+			return stream();
 		}
 
 		@Override
-		public Flux<Payload> requestStream(Payload payload) {
-			return answer().flux();
+		public Mono<Integer> reactive() {
+			return Mono.just(blocking());
 		}
 
 		@Override
-		public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
-			return answer().flux();
+		public int blocking() {
+			return this.opened.incrementAndGet();
 		}
+
+		@Override
+		public Mono<Integer> thrown() {
+			throw new RpcException(RpcStatus.NOT_FOUND, "Call " + blocking());
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@Import(Pending.class)
+	static class Server {
 
 	}
 
