@@ -16,6 +16,7 @@ import io.rpcnet.codec.ValueCodec;
 import io.rpcnet.internal.cbor.CborItems;
 import io.rpcnet.internal.cbor.CborValueCodec;
 import io.rpcnet.internal.codec.HeapLayout.Kind;
+import io.rpcnet.internal.settings.HeapReferences;
 
 /**
  * An estimate of how much heap a payload takes when it is decoded, in bytes.
@@ -26,7 +27,7 @@ import io.rpcnet.internal.codec.HeapLayout.Kind;
 public record DecodedSize(long retained, long peak) {
 
 	/** What a key, a number or a short text can become in most types, as in a set. */
-	private static final long USUAL_ITEM = 100;
+	private static final long USUAL_ITEM = 40 + 15 * HeapReferences.BYTES;
 
 	/** What one byte of a payload can become in most types: a set with one element. */
 	private static final long USUAL_GROWTH = 2 * USUAL_ITEM;

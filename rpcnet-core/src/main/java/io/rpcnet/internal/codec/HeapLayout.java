@@ -22,9 +22,10 @@ import tools.jackson.databind.type.TypeFactory;
 import io.rpcnet.internal.codec.jackson.ProtobufJson;
 import io.rpcnet.internal.codec.jackson.ProtobufTypes;
 import io.rpcnet.internal.codec.jackson.support.JacksonInternals;
+import io.rpcnet.internal.settings.HeapReferences;
 
 /**
- * How much heap the values of a type take, in a HotSpot JVM with compressed references.
+ * How much heap the values of a type take, in the running HotSpot JVM.
  *
  * @param kind how the type holds its content
  * @param instance the bytes of a value without its content
@@ -39,15 +40,15 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 
 	private static final int HEADER = 12;
 
-	private static final int REFERENCE = 4;
+	private static final int REFERENCE = HeapReferences.BYTES;
 
 	private static final int ALIGNMENT = 8;
 
 	private static final int ARRAY = 16;
 
-	private static final int HASH_ENTRY = 48;
+	private static final int HASH_ENTRY = 20 + 7 * REFERENCE;
 
-	private static final int TREE_VALUE = 128;
+	private static final int TREE_VALUE = 32 * REFERENCE;
 
 	private static final Map<Class<?>, Integer> PRIMITIVES = Map.of(boolean.class, 1, byte.class, 1, short.class, 2,
 			char.class, 2, int.class, 4, float.class, 4, long.class, 8, double.class, 8);
@@ -67,7 +68,7 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 	}
 
 	static HeapLayout list(JavaType content) {
-		return new HeapLayout(Kind.SEQUENCE, 24, 40, REFERENCE + 1, content);
+		return new HeapLayout(Kind.SEQUENCE, 16 + 2 * REFERENCE, 10 * REFERENCE, REFERENCE + REFERENCE / 4, content);
 	}
 
 	static HeapLayout map(JavaType content) {
@@ -75,7 +76,7 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 	}
 
 	private static HeapLayout hashed(Kind kind, JavaType content) {
-		return new HeapLayout(kind, 56, 80, HASH_ENTRY, content);
+		return new HeapLayout(kind, 32 + 6 * REFERENCE, 16 + 16 * REFERENCE, HASH_ENTRY, content);
 	}
 
 	static HeapLayout of(JavaType type, ObjectMapper mapper) {
@@ -85,7 +86,7 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 			return of(Kind.CONSTANT, 0, ANY);
 		}
 		if (type.isTypeOrSubTypeOf(JsonNode.class)) {
-			return of(Kind.UNTYPED, 24, type);
+			return of(Kind.UNTYPED, 16 + 2 * REFERENCE, type);
 		}
 		if (PayloadCodecs.isMessage(raw) && ProtobufTypes.obstacle(raw) == null) {
 			return ofMessage(type);
@@ -103,7 +104,7 @@ record HeapLayout(Kind kind, int instance, int table, int slot, JavaType content
 			return map(content);
 		}
 		if (raw == EnumSet.class) {
-			return of(Kind.SEQUENCE, 32, content);
+			return of(Kind.SEQUENCE, 24 + 2 * REFERENCE, content);
 		}
 		return raw.isAssignableFrom(ArrayList.class) ? list(content) : hashed(Kind.SEQUENCE, content);
 	}

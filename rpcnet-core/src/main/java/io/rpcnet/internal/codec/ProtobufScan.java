@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ConcurrentReferenceHashMap.ReferenceType;
 
+import io.rpcnet.internal.settings.HeapReferences;
+
 /**
  * Adds up the {@link DecodedSize} of one protobuf message. It needs descriptors, which
  * the lite runtime lacks.
@@ -30,15 +32,15 @@ final class ProtobufScan {
 
 	private static final int WIRE_TYPE_BITS = 3;
 
-	private static final int MESSAGE = 28;
+	private static final int MESSAGE = 24 + HeapReferences.BYTES;
 
-	private static final int FIELD = 5;
+	private static final int FIELD = 1 + HeapReferences.BYTES;
 
 	/** A list, a string or bytes, without the content. */
-	private static final int CONTAINER = 44;
+	private static final int CONTAINER = 36 + 2 * HeapReferences.BYTES;
 
 	/** The lists in which protobuf keeps a field that the class does not have. */
-	private static final int UNKNOWN_FIELD = 150;
+	private static final int UNKNOWN_FIELD = 70 + 20 * HeapReferences.BYTES;
 
 	/** A group that the class does not have. */
 	private static final Layout UNKNOWN = new Layout(MESSAGE, new IntObjectHashMap<>());

@@ -8,6 +8,7 @@ import tools.jackson.databind.JavaType;
 
 import io.rpcnet.internal.cbor.UnusualCborException;
 import io.rpcnet.internal.codec.HeapLayout.Kind;
+import io.rpcnet.internal.settings.HeapReferences;
 
 /**
  * Adds up the {@link DecodedSize} of one payload, from its tokens and the
@@ -17,7 +18,7 @@ import io.rpcnet.internal.codec.HeapLayout.Kind;
 final class SizeScan {
 
 	/** A string or a number of an untyped value. */
-	private static final int SCALAR = 24;
+	private static final int SCALAR = 16 + 2 * HeapReferences.BYTES;
 
 	/** The array of a string, without the characters. */
 	private static final int TEXT = 18;

@@ -7,31 +7,29 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
 
+import io.rpcnet.internal.settings.HeapReferences;
 import io.rpcnet.internal.wire.BearerToken;
 
 /**
  * Estimates how much heap a verified token takes, based on the sizes of objects in a
- * HotSpot JVM with compressed references. Objects that an application's converter adds
- * are not counted.
+ * HotSpot JVM. Objects that an application's converter adds are not counted.
  */
 final class HeapSize {
 
 	/**
 	 * The objects that each token has: maps, the hash, the authentication and its caller.
 	 */
-	private static final int TOKEN = 1300;
+	private static final int TOKEN = 500 + 200 * HeapReferences.BYTES;
 
 	/** A string and its array, without the characters. */
-	private static final int TEXT = 44;
+	private static final int TEXT = 36 + 2 * HeapReferences.BYTES;
 
 	/** An entry of a hash map, including its slot in the table. */
-	private static final int ENTRY = 40;
+	private static final int ENTRY = 16 + 6 * HeapReferences.BYTES;
 
-	private static final int COLLECTION = 40;
+	private static final int COLLECTION = 16 + 6 * HeapReferences.BYTES;
 
-	private static final int OTHER = 24;
-
-	private static final int REFERENCE = 4;
+	private static final int OTHER = 16 + 2 * HeapReferences.BYTES;
 
 	private HeapSize() {
 	}
@@ -58,7 +56,7 @@ final class HeapSize {
 			return TEXT + text.length();
 		}
 		if (value instanceof Collection<?> several) {
-			return several.stream().mapToLong((one) -> REFERENCE + of(one)).sum() + COLLECTION;
+			return several.stream().mapToLong((one) -> HeapReferences.BYTES + of(one)).sum() + COLLECTION;
 		}
 		if (value instanceof Map<?, ?> entries) {
 			return entries.entrySet()
