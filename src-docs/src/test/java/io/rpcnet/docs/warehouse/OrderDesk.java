@@ -27,7 +27,7 @@ class OrderDesk {
 	}
 
 	int piecesOrdered(String customer) { // for blocking code
-		try (Stream<Order> latest = this.orders.latest(customer, 1000).toStream()) {
+		try (Stream<Order> latest = this.orders.latest(customer, 1000).toStream(8)) {
 			return latest.mapToInt(Order::quantity).sum();
 		}
 	}
