@@ -34,8 +34,8 @@ class ClassNameTests {
 			"*retry.backoff*", "*.retry.budgetpercent*", "*.retry.maxattempts*", "*.service.host*", "*.service.port*",
 			"*.token.relay", "keystore.certificate", "readiness.damping", "security.oauth2.*",
 			// System properties
-			"io.netty.jfr.enabled", "java.home", "javax.net.ssl.trustStore", "jdk.virtualThreadScheduler.parallelism",
-			"org.gradle.test.worker", "user.home",
+			"io.netty.jfr.enabled", "java.home", "java.vm.compressedOopsMode", "javax.net.ssl.trustStore",
+			"jdk.virtualThreadScheduler.parallelism", "org.gradle.test.worker", "user.home",
 			// Beans
 			"org.springframework.aop.config.internalAutoProxyCreator",
 			// Loggers

@@ -158,7 +158,8 @@ public final class FrameConnection extends ChannelInboundHandlerAdapter implemen
 
 	@Override
 	public boolean admitsResponse(int size) {
-		if (size <= MemoryBudget.UNCOUNTED || this.responses == null || this.responses.admit(size, this.sender)) {
+		if (size <= MemoryBudget.UNCOUNTED || this.responses == null || isDisposed()
+				|| this.responses.admit(size, this.sender)) {
 			return true;
 		}
 		this.warnings.warn("Dropping a response to {}: {}", remoteAddress(),

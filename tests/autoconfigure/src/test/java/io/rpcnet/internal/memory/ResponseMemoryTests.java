@@ -90,7 +90,7 @@ class ResponseMemoryTests {
 		worker = nodes.webServer()
 			.start(Worker.class, "--rpcnet.http.contracts=heap.Files", "--rpcnet.http.anonymous=*",
 					"--rpcnet.server.max-concurrent-requests=" + LIMIT,
-					"--rpcnet.server.max-requests-per-connection=" + LIMIT,
+					"--rpcnet.server.max-requests-per-connection=" + LIMIT, "--rpcnet.server.handlers.max-threads=40",
 					"--rpcnet.server.handlers.contracts.[heap.Files].max-concurrent-requests=" + LIMIT);
 		nodes.join("one", worker, Map.of(), "heap.Files");
 		service = worker.getBean(FileService.class);
@@ -164,11 +164,13 @@ class ResponseMemoryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "fetch, 100", "fetch, 500", "pages, 100", "pages, 500" })
-	void excessOfASlowReaderFailsAndOthersNoticeNothing(String method, int kilobytes) throws IOException {
+	@CsvSource({ "DIRECT, fetch, 100", "DIRECT, fetch, 500", "DIRECT, pages, 100", "DIRECT, pages, 500",
+			"DIRECTOR, fetch, 100" })
+	void excessOfASlowReaderFailsAndOthersNoticeNothing(Entry entry, String method, int kilobytes) throws IOException {
 		Relay link = new Relay();
-		Caller slow = connect(Entry.DIRECT, link);
-		double before = exhausted(worker);
+		Caller slow = connect(entry, link);
+		ConfigurableApplicationContext node = (entry == Entry.DIRECT) ? worker : director;
+		double before = exhausted(node);
 		service.release = new CompletableFuture<>();
 		CompletableFuture<List<String>> failures = failures(LIMIT, () -> slow.call(method, kilobytes * KB, 0));
 		await().atMost(SOON).until(() -> service.started.get() == LIMIT);
@@ -179,7 +181,7 @@ class ResponseMemoryTests {
 		link.thaw();
 		assertThat(failures).succeedsWithin(SOON);
 		assertThat(failures.join()).hasSizeBetween(1, LIMIT - 1)
-			.hasSize((int) (exhausted(worker) - before))
+			.hasSize((int) (exhausted(node) - before))
 			.allMatch((failure) -> failure.contains("has executed the call"));
 	}
 
