@@ -68,9 +68,10 @@
  * For responses, requests count only with their excess over 3 shares, and at most with 2.
  * The request of a stream counts until its first item, or for 10 seconds.
  * <p>
- * A call to a method that has had a response over 128 KB is rejected if large requests
+ * A call to a method whose recent responses are over 128 KB is rejected if large requests
  * and unsent responses leave less of 8 shares than its connection has not sent, or less
- * than one. That is checked on arrival, and again before a handler starts. Responses of 4
+ * than one. That is checked on arrival, and again before a handler starts. The responses
+ * that it then reserves may take two thirds of what the unsent ones leave. Responses of 4
  * KB to 128 KB count while their client does not keep up, and fail only behind another
  * megabyte of them.
  * <p>

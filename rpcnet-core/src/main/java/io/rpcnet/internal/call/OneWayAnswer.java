@@ -27,6 +27,8 @@ public final class OneWayAnswer implements CoreSubscriber<Object> {
 
 	private final Context context;
 
+	private volatile boolean local;
+
 	private OneWayAnswer(CoreSubscriber<? super Payload> caller) {
 		this.caller = new AtomicReference<>(caller);
 		this.context = caller.currentContext().put(OneWayAnswer.class, this);
@@ -59,6 +61,16 @@ public final class OneWayAnswer implements CoreSubscriber<Object> {
 	/** Keep the handler from starting. Return false if it is too late for that. */
 	public boolean preventStart() {
 		return this.state.compareAndExchange(State.WAITING, State.PREVENTED) != State.STARTED;
+	}
+
+	/** Record that this node handles the call, instead of forwarding it. */
+	public void markLocal() {
+		this.local = true;
+	}
+
+	/** Like {@link #preventStart()}, but false if another node may start the handler. */
+	public boolean preventLocalStart() {
+		return this.local && preventStart();
 	}
 
 	/** Return whether the caller would still learn of a failure. */

@@ -252,11 +252,10 @@ final class SentStream implements CoreSubscriber<Object> {
 	}
 
 	private long step() {
-		// Read before the attempt: once settled, the current attempt is the last one
-		boolean last = this.settled;
 		ItemsOfAttempt attempt = this.current;
 		long wanted = (attempt != null && attempt.open) ? attempt.serve() : 0;
-		if (last && (attempt == null || attempt.begun)) {
+		// Read before the attempt: once settled, the current attempt is the last one
+		if (this.settled && this.current == attempt && (attempt == null || attempt.begun)) {
 			ReferenceCountUtil.release(this.first);
 			this.first = null;
 		}

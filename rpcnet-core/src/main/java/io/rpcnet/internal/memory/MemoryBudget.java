@@ -128,6 +128,17 @@ public final class MemoryBudget {
 	}
 
 	/**
+	 * Reserve room for the large response of a call whose execution begins.
+	 * @param backlog the unsent bytes of its connection
+	 * @return null if it might be dropped, should all expected responses come at once
+	 */
+	public synchronized @Nullable Reservation tryReserveResponse(int bytes, long backlog) {
+		long expected = used(Account.EXPECTED_RESPONSES);
+		boolean fits = backlog + expected <= 2 * (8 * this.share - used(Account.UNSENT_RESPONSES) - expected);
+		return (fits && expectsRoomForResponse(backlog)) ? reserve(Account.EXPECTED_RESPONSES, bytes) : null;
+	}
+
+	/**
 	 * Reserve the memory of a request that is sent in one frame.
 	 * @return null if other requests leave too little
 	 */
@@ -198,6 +209,9 @@ public final class MemoryBudget {
 		 * leave.
 		 */
 		UNSENT_RESPONSES,
+
+		/** Responses of running handlers: two thirds of what the unsent ones leave. */
+		EXPECTED_RESPONSES,
 
 		/**
 		 * Requests in one frame that are not decoded, or not yet: a quarter of the heap.

@@ -1,5 +1,7 @@
 package io.rpcnet.internal.server;
 
+import java.util.function.Function;
+
 import io.rsocket.Payload;
 import io.rsocket.RSocket;
 import org.jspecify.annotations.Nullable;
@@ -94,13 +96,15 @@ final class RpcResponder implements RSocket {
 
 	@Override
 	public Flux<Payload> requestChannel(Publisher<Payload> payloads) {
-		return Flux.from(payloads).switchOnFirst((signal, all) -> {
+		ChannelItems items = new ChannelItems();
+		return Flux.from(payloads).map(items::arrived).switchOnFirst((signal, all) -> {
 			Payload first = signal.get();
-			return (first != null) ? many(Interaction.REQUEST_CHANNEL, first, all) : all;
+			return (first != null) ? many(Interaction.REQUEST_CHANNEL, first, (permits) -> items.count(all, permits))
+					: all;
 		}).contextWrite(ServerFailures::logDroppedErrors);
 	}
 
-	private Flux<Payload> many(Interaction sent, Payload first, @Nullable Flux<Payload> channel) {
+	private Flux<Payload> many(Interaction sent, Payload first, @Nullable Function<Permits, Flux<Payload>> channel) {
 		return new Flux<>() {
 			@Override
 			public void subscribe(CoreSubscriber<? super Payload> actual) {
@@ -113,7 +117,7 @@ final class RpcResponder implements RSocket {
 	 * Open a call of any kind, from any entry.
 	 * @param channel all payloads of a channel, or null if the request has only the first
 	 */
-	private void open(Interaction sent, Payload first, @Nullable Flux<Payload> channel,
+	private void open(Interaction sent, Payload first, @Nullable Function<Permits, Flux<Payload>> channel,
 			CoreSubscriber<? super Payload> caller) {
 		ServerCall call = newCall();
 		CoreSubscriber<? super Payload> actual = caller;
@@ -143,7 +147,8 @@ final class RpcResponder implements RSocket {
 		CorePublisher<Payload> responses;
 		try {
 			// Spring Security relies on a hook on the last operator
-			responses = Operators.onLastAssembly(responses(call, kind, first, channel));
+			responses = Operators
+				.onLastAssembly(responses(call, kind, first, (channel != null) ? channel.apply(call.permits()) : null));
 		}
 		catch (Throwable ex) {
 			Operators.error(inFlight, ex);
@@ -185,10 +190,8 @@ final class RpcResponder implements RSocket {
 		if (refusal != null) {
 			throw NotExecutedException.notReady(refusal);
 		}
-		if (!call.expectsRoomForResponse()) {
-			throw NotExecutedException
-				.withoutMemory("The node has no memory left for the response, because earlier ones are still unsent: "
-						+ "try again later, or on another node.");
+		if (!call.expectsRoomForResponse(false)) {
+			throw noRoomForResponse();
 		}
 		call.permits().takeSlots(call.isOneWay(), single && !builtIn);
 		InFlightCall inFlight = new InFlightCall(actual, call.permits(), route, single);
@@ -198,14 +201,18 @@ final class RpcResponder implements RSocket {
 			inFlight.withdraw();
 			throw new NotExecutedException("The node is draining and accepts no new calls: call another node.", null);
 		}
-		// An HTTP body is counted as it arrives, and the first payload of a channel is
-		// not kept
+		// An HTTP body is counted as it arrives
 		int size = first.data().readableBytes();
-		if (size > FrameLimits.FRAGMENT_SIZE && kind != Interaction.REQUEST_CHANNEL
-				&& call.origin() == CallOrigin.RSOCKET) {
+		if (size > FrameLimits.FRAGMENT_SIZE && call.origin() == CallOrigin.RSOCKET) {
 			call.permits().takeLargeRequest(size, !single);
 		}
 		return inFlight;
+	}
+
+	private static RpcException noRoomForResponse() {
+		return NotExecutedException
+			.withoutMemory("The node has no memory left for the response, because of other large "
+					+ "responses: try again later, or on another node.");
 	}
 
 	/** Return the responses of a call that has arrived, or the error to send. */
@@ -215,6 +222,10 @@ final class RpcResponder implements RSocket {
 		try {
 			RSocket other = (this.forwarder != null) ? this.forwarder.receiver(call.read(first)) : null;
 			if (other != null) {
+				if (!call.expectsRoomForResponse(true)) {
+					call.identify();
+					throw noRoomForResponse();
+				}
 				return forward(other, kind, first, channel);
 			}
 			boolean admitted = call.open(first, kind);

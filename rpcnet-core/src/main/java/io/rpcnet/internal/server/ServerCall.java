@@ -95,9 +95,6 @@ final class ServerCall extends AbstractMonitoredCall implements IncomingCall, Rp
 
 	private boolean errorLogged;
 
-	/** Whether a backlog limits the start of the handler. */
-	private volatile boolean inBacklog;
-
 	/** The {@link HandlerTask} of a blocking handler, and then the future it returned. */
 	private volatile @Nullable Object work;
 
@@ -160,6 +157,9 @@ final class ServerCall extends AbstractMonitoredCall implements IncomingCall, Rp
 	 */
 	boolean open(Payload payload, Interaction interaction) {
 		CallMetadata read = read(payload);
+		if (this.answer != null) {
+			this.answer.markLocal();
+		}
 		ServiceMethod found = this.admission.method(read);
 		this.method = found;
 		if (!found.mayBlock()) {
@@ -392,10 +392,10 @@ final class ServerCall extends AbstractMonitoredCall implements IncomingCall, Rp
 
 	/**
 	 * Keep the handler of a one-way call from starting.
-	 * @return the answer if its caller still waits for it, or else null
+	 * @return whether that was in time, and its caller still waits for the answer
 	 */
-	@Nullable OneWayAnswer preventStart() {
-		return (this.answer != null && this.answer.preventStart() && this.answer.isAwaited()) ? this.answer : null;
+	boolean preventStart() {
+		return this.answer != null && this.answer.preventStart() && this.answer.isAwaited();
 	}
 
 	/** Return a thread that may run the blocking handler, or null. */
@@ -648,7 +648,6 @@ final class ServerCall extends AbstractMonitoredCall implements IncomingCall, Rp
 		if (backlog == null || (this.limited && !limitsOnlyStart())) {
 			return null;
 		}
-		this.inBacklog = true;
 		OneWayBacklog.Turn turn = this.permits.enter(backlog);
 		return (turn == null || turn.hasBegun()) ? null : turn;
 	}
@@ -657,16 +656,25 @@ final class ServerCall extends AbstractMonitoredCall implements IncomingCall, Rp
 	 * Return whether a drain could not finish the handler, which another node can run.
 	 */
 	boolean isTooLateForBacklog() {
-		return this.inBacklog && inFlight().isRejectingBacklog() && opened(this.answer).isAwaited();
+		return this.answer != null && this.answer.isAwaited() && this.permits.isTooLate();
 	}
 
 	InFlightCalls inFlight() {
 		return this.permits.limits().open();
 	}
 
-	/** Return whether to execute the call now, or else its response might be dropped. */
-	boolean expectsRoomForResponse() {
-		return this.oneWay || this.permits.limits().expectsRoomForResponse(route(), this.peer.link());
+	/**
+	 * Return whether to execute the call now, or else its response might be dropped.
+	 * @param reserve whether its execution begins, so that it needs the room
+	 */
+	boolean expectsRoomForResponse(boolean reserve) {
+		int size = this.oneWay ? 0 : this.permits.limits().expectedResponse(route());
+		if (size == 0) {
+			return true;
+		}
+		long backlog = this.peer.link().unsent();
+		return reserve ? this.permits.takeResponse(size, backlog)
+				: MemoryBudget.OF_PROCESS.expectsRoomForResponse(backlog);
 	}
 
 	/**
@@ -677,8 +685,7 @@ final class ServerCall extends AbstractMonitoredCall implements IncomingCall, Rp
 	@Nullable Reservation admitArguments(ByteBuf values) {
 		ValueCodec declared = codec().arguments().codecOf(values, argumentForm());
 		boolean counts = declared != null && MemoryBudget.countsValues(declared, values);
-		// Responses may have piled up while the call has waited
-		boolean expected = expectsRoomForResponse();
+		boolean expected = expectsRoomForResponse(true);
 		Reservation memory = (expected && declared != null && counts) ? this.permits.takeArguments(declared, values)
 				: null;
 		if (!expected || (counts && memory == null)) {

@@ -14,7 +14,6 @@ import io.rpcnet.RpcException;
 import io.rpcnet.RpcStatus;
 import io.rpcnet.internal.call.DroppedErrors;
 import io.rpcnet.internal.call.DroppedOneWayCalls;
-import io.rpcnet.internal.call.OneWayAnswer;
 import io.rpcnet.internal.call.UserCodeErrors;
 import io.rpcnet.internal.call.WrappedFailures;
 import io.rpcnet.internal.log.Printable;
@@ -37,7 +36,7 @@ final class ServerFailures {
 
 	/** End a call with a failure, and return the error to send. */
 	static Throwable fail(ServerCall call, Throwable failure) {
-		if (call.isOneWay() && call.preventStart() == null) {
+		if (call.isOneWay() && !call.preventStart()) {
 			return failOneWay(call, failure);
 		}
 		RpcException mapped = end(call, failure);
@@ -132,14 +131,12 @@ final class ServerFailures {
 				|| AccessFailures.isRejection(failure);
 	}
 
-	/** Reject or report a one-way call that a drain has cut off. */
+	/** Report a one-way call that a drain has cut off, unless its caller retries it. */
 	static void reportCutOff(ServerCall call) {
-		OneWayAnswer answer = call.preventStart();
-		if (answer != null) {
-			answer.onError(
-					WireErrors.encode(new NotExecutedException(DroppedOneWayCalls.CUT_OFF, null), call.requestId()));
+		if (call.preventStart()) {
+			return;
 		}
-		else if (!call.hasReachedHandler()) {
+		if (!call.hasReachedHandler()) {
 			reportDropped(call, DroppedOneWayCalls.cutOff());
 		}
 		else {

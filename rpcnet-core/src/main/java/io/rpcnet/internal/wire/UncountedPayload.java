@@ -6,7 +6,7 @@ import io.rsocket.Payload;
  * A payload without reference counting: the garbage collector frees its buffers.
  * Releasing it does nothing, unless the implementation specifies otherwise.
  */
-interface UncountedPayload extends BufferPayload {
+public interface UncountedPayload extends BufferPayload {
 
 	@Override
 	default int refCnt() {

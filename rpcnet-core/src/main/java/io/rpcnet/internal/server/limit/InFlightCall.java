@@ -10,7 +10,9 @@ import reactor.core.CoreSubscriber;
 import reactor.util.context.Context;
 
 import io.rpcnet.RpcException;
-import io.rpcnet.internal.frame.FrameLimits;
+import io.rpcnet.internal.call.DroppedOneWayCalls;
+import io.rpcnet.internal.call.OneWayAnswer;
+import io.rpcnet.internal.wire.NotExecutedException;
 import io.rpcnet.internal.wire.WireErrors;
 
 /**
@@ -102,7 +104,9 @@ public final class InFlightCall extends AtomicInteger implements CoreSubscriber<
 		}
 		upstream.cancel();
 		this.permits.responded();
-		this.actual.onError(WireErrors.encode(failure, null));
+		boolean unexecuted = this.actual instanceof OneWayAnswer answer && answer.preventLocalStart();
+		this.actual.onError(WireErrors
+			.encode(unexecuted ? new NotExecutedException(DroppedOneWayCalls.CUT_OFF, null) : failure, null));
 		return true;
 	}
 
@@ -119,8 +123,8 @@ public final class InFlightCall extends AtomicInteger implements CoreSubscriber<
 
 	@Override
 	public void onNext(Payload item) {
-		if (item.data().readableBytes() > FrameLimits.FRAGMENT_SIZE) {
-			this.permits.limits().recordLargeResponse(this.route);
+		if (!this.hasItems) {
+			this.permits.limits().recordResponse(this.route, item.data().readableBytes());
 		}
 		if (this.once) {
 			end();

@@ -105,7 +105,7 @@ public final class InFlightCalls {
 	}
 
 	/** Return that time in nanoseconds. */
-	public long drainTimeout() {
+	long drainTimeout() {
 		return this.drainTimeout;
 	}
 
@@ -114,7 +114,7 @@ public final class InFlightCalls {
 		this.rejectingBacklog = true;
 	}
 
-	public boolean isRejectingBacklog() {
+	boolean isRejectingBacklog() {
 		return this.rejectingBacklog;
 	}
 

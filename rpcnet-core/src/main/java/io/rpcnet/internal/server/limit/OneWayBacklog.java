@@ -5,10 +5,12 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import reactor.core.scheduler.Scheduler;
 import reactor.util.context.Context;
 
@@ -25,7 +27,8 @@ import io.rpcnet.internal.context.ReactorPropagation;
  * each other. So it follows a queue inside the application, such as that for database
  * connections. Handlers that are slow by themselves are not held back. Those that start
  * beside few others are probes: twice their duration is still in time, and the limit
- * doubles each second while they last, or while no handler finishes.
+ * doubles each second while later handlers overtake them, as they would not in a queue,
+ * or while no handler finishes.
  */
 public final class OneWayBacklog {
 
@@ -56,7 +59,12 @@ public final class OneWayBacklog {
 
 	private long lastEnd;
 
-	private long drainTimeout;
+	private long lastDuration;
+
+	/** Whether a later handler has finished before the probes. */
+	private boolean overtaken;
+
+	private @Nullable InFlightCalls node;
 
 	private boolean watching;
 
@@ -72,15 +80,30 @@ public final class OneWayBacklog {
 
 	/**
 	 * Return the turn of a new call, which has begun unless the call must wait.
-	 * @param drainTimeout how many nanoseconds a drain waits for requests
+	 * @param node tells whether and how long the node drains
 	 */
-	public synchronized Turn enter(long drainTimeout) {
-		this.drainTimeout = drainTimeout;
+	public synchronized Turn enter(InFlightCalls node) {
+		this.node = node;
 		Turn turn = new Turn();
-		if (this.waiting.isEmpty() && this.running < this.limit) {
+		if (this.waiting.isEmpty() && hasRoom()) {
 			turn.begin();
 		}
 		return turn;
+	}
+
+	// A call that gets its turn too late is rejected, so it need not wait
+	private boolean hasRoom() {
+		return this.running < this.limit || isTooLate();
+	}
+
+	/** Return whether a drain might not finish a handler that starts now. */
+	private boolean isTooLate() {
+		return node().isRejectingBacklog()
+				|| (node().isRejecting(false) && this.lastDuration > node().drainTimeout() / 4);
+	}
+
+	private InFlightCalls node() {
+		return Objects.requireNonNull(this.node);
 	}
 
 	// Automatic propagation would pass the context of this call on to others
@@ -90,7 +113,7 @@ public final class OneWayBacklog {
 		boolean watch;
 		synchronized (this) {
 			Iterator<Map.Entry<Turn, Runnable>> calls = this.waiting.entrySet().iterator();
-			while (this.running < this.limit && calls.hasNext()) {
+			while (hasRoom() && calls.hasNext()) {
 				Map.Entry<Turn, Runnable> next = calls.next();
 				next.getKey().begin();
 				admitted.add(next.getValue());
@@ -112,8 +135,9 @@ public final class OneWayBacklog {
 			this.watching = false;
 			long now = this.clock.getAsLong();
 			// No limit lets a drain finish such handlers
-			boolean tooLong = this.usual > this.drainTimeout;
-			if (tooLong || probing(now) >= PERIOD || now - this.lastEnd >= Math.max(PERIOD, this.usual)) {
+			boolean tooLong = this.usual > node().drainTimeout();
+			if (tooLong || (this.overtaken && probing(now) >= PERIOD)
+					|| now - this.lastEnd >= Math.max(PERIOD, this.usual)) {
 				this.limit = Math.max(this.limit, 2 * this.running);
 			}
 		}
@@ -128,12 +152,15 @@ public final class OneWayBacklog {
 	private void adapt(long since, boolean probe) {
 		this.lastEnd = this.clock.getAsLong();
 		long duration = this.lastEnd - since;
+		this.lastDuration = duration;
+		this.overtaken = !this.probes.isEmpty() && (this.overtaken || (!probe && duration <= probing(this.lastEnd)));
 		if (probe) {
 			this.usual = Math.max(duration, this.usual - this.usual / MIN_LIMIT);
 		}
 		// The queue may grow to twice this time, and has half of a drain to finish
-		long allowed = Math.max(this.drainTimeout / 8, 2 * Math.max(this.usual, probing(this.lastEnd)));
-		int next = this.limit + ((duration <= allowed) ? 1 : -1);
+		long allowed = Math.max(node().drainTimeout() / 8, 2 * Math.max(this.usual, probing(this.lastEnd)));
+		int growth = node().isRejecting(false) ? 0 : 1;
+		int next = this.limit + ((duration <= allowed) ? growth : -1);
 		// A limit that is not used says nothing about the next burst
 		int highest = FIRST_LIMIT + 2 * this.running;
 		this.limit = (this.running == 0) ? highest : Math.max(MIN_LIMIT, Math.min(next, highest));
@@ -144,6 +171,8 @@ public final class OneWayBacklog {
 
 		private volatile boolean begun;
 
+		private volatile boolean tooLate;
+
 		private boolean ended;
 
 		private long since;
@@ -153,7 +182,12 @@ public final class OneWayBacklog {
 				OneWayBacklog.this.probes.add(this);
 			}
 			this.since = OneWayBacklog.this.clock.getAsLong();
+			this.tooLate = OneWayBacklog.this.isTooLate();
 			this.begun = true;
+		}
+
+		boolean isTooLate() {
+			return this.tooLate;
 		}
 
 		public boolean hasBegun() {

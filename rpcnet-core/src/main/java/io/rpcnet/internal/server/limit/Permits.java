@@ -23,41 +23,47 @@ import io.rpcnet.internal.wire.NotExecutedException;
  * call keeps the permits until it has {@linkplain #handlerReturned() returned}. A future
  * may never complete, so it keeps only those of limits that the application has set.
  * <table>
- * <caption>When each permit is taken and returned</caption>
+ * <caption>When each permit is taken, and what it waits for beside the response</caption>
  * <tr>
  * <th>Permit</th>
  * <th>Taken</th>
- * <th>Returned after the response, and</th>
+ * <th>Returned</th>
  * </tr>
  * <tr>
  * <td>the connection's slot</td>
  * <td>on arrival</td>
- * <td>the handler</td>
+ * <td>after the handler</td>
  * </tr>
  * <tr>
  * <td>the node's slot</td>
  * <td>on arrival</td>
- * <td>the handler and its future</td>
+ * <td>after the handler and its future</td>
  * </tr>
  * <tr>
  * <td>memory for the bytes</td>
  * <td>on arrival</td>
- * <td>the handler. For a stream with a large request, with its first item</td>
+ * <td>after the handler. For a large payload of a stream, with the first response or the
+ * next request</td>
  * </tr>
  * <tr>
  * <td>a {@link HandlerLimit}</td>
  * <td>before the handler</td>
- * <td>the handler and its future</td>
+ * <td>after the handler and its future</td>
  * </tr>
  * <tr>
  * <td>a place in a {@link HiddenQueue} or a {@link OneWayBacklog}</td>
  * <td>before the handler</td>
- * <td>nothing else: they learn from the outcome of the call</td>
+ * <td>just before the response, with the outcome of the call</td>
  * </tr>
  * <tr>
  * <td>memory for the values</td>
  * <td>before decoding</td>
- * <td>the handler. For an item, when the next is requested</td>
+ * <td>after the handler. For an item, when the next is requested</td>
+ * </tr>
+ * <tr>
+ * <td>room for a large response</td>
+ * <td>before decoding</td>
+ * <td>after the handler, with the first item, or after a second</td>
  * </tr>
  * </table>
  * A permit that is taken after that is returned at once.
@@ -67,9 +73,9 @@ public final class Permits {
 	/** A stream may have no items for hours, and its request was read long before. */
 	private static final long LONGEST_STREAM_REQUEST_SECONDS = 10;
 
-	private final RequestLimits.Connection limits;
+	private static final long LONGEST_EXPECTATION_SECONDS = 1;
 
-	private @Nullable Slots ofConnection;
+	private final RequestLimits.Connection limits;
 
 	private @Nullable HandlerLimit ofMethod;
 
@@ -82,6 +88,12 @@ public final class Permits {
 	private @Nullable Reservation arguments;
 
 	private volatile @Nullable Reservation item;
+
+	private @Nullable Reservation response;
+
+	private boolean ofConnection;
+
+	private boolean oneWay;
 
 	private boolean ofNode;
 
@@ -107,7 +119,8 @@ public final class Permits {
 	 * @throws RpcException if a limit is reached
 	 */
 	public void takeSlots(boolean oneWay, boolean counts) {
-		Slots own = oneWay ? this.limits.oneWay() : this.limits.own();
+		this.oneWay = oneWay;
+		Slots own = connectionSlots();
 		if (!own.take()) {
 			throw NotExecutedException.atCapacity("The connection has %d in-flight requests".formatted(own.size()),
 					"rpcnet.server.max-requests-per-connection");
@@ -121,17 +134,44 @@ public final class Permits {
 			}
 			this.ofNode = true;
 		}
-		this.ofConnection = own;
+		this.ofConnection = true;
+	}
+
+	private Slots connectionSlots() {
+		return this.oneWay ? this.limits.oneWay() : this.limits.own();
 	}
 
 	/** Count a request that has arrived in fragments, and so has passed its limit. */
 	public synchronized void takeLargeRequest(int bytes, boolean stream) {
 		Reservation memory = MemoryBudget.OF_PROCESS.reserve(Account.LARGE_REQUESTS, bytes);
+		release(this.largeRequest);
 		this.largeRequest = memory;
 		if (stream) {
 			RpcScheduler.TIMERS.get().schedule(memory::release, LONGEST_STREAM_REQUEST_SECONDS, TimeUnit.SECONDS);
 		}
 		releaseIfDone();
+	}
+
+	public synchronized void releaseLargeRequest() {
+		release(this.largeRequest);
+	}
+
+	/**
+	 * Reserve room for a large response, so that no more handlers start than can respond.
+	 * Slow handlers keep it only briefly, because their responses then come as far apart
+	 * as they have started.
+	 * @param backlog the unsent bytes of the connection
+	 * @return false if there is none
+	 */
+	public synchronized boolean takeResponse(int bytes, long backlog) {
+		release(this.response);
+		Reservation memory = MemoryBudget.OF_PROCESS.tryReserveResponse(bytes, backlog);
+		if (memory != null) {
+			this.response = memory;
+			RpcScheduler.TIMERS.get().schedule(memory::release, LONGEST_EXPECTATION_SECONDS, TimeUnit.SECONDS);
+			releaseIfDone();
+		}
+		return memory != null;
 	}
 
 	/** Count a request in one frame. Return false if there is no memory for it. */
@@ -195,9 +235,14 @@ public final class Permits {
 		if (this.place != null || this.ended) {
 			return null;
 		}
-		OneWayBacklog.Turn turn = backlog.enter(this.limits.open().drainTimeout());
+		OneWayBacklog.Turn turn = backlog.enter(this.limits.open());
 		this.place = turn;
 		return turn;
+	}
+
+	/** Return whether the call has got its turn in a backlog too late for a drain. */
+	public synchronized boolean isTooLate() {
+		return this.place instanceof OneWayBacklog.Turn turn && turn.isTooLate();
 	}
 
 	/**
@@ -250,6 +295,7 @@ public final class Permits {
 	/** Record that a stream has sent its first item. */
 	synchronized void streamBegun() {
 		release(this.largeRequest);
+		release(this.response);
 	}
 
 	synchronized void responded() {
@@ -261,13 +307,14 @@ public final class Permits {
 		if (!this.responded || this.threads > 0) {
 			return;
 		}
-		if (this.ofConnection != null) {
-			this.ofConnection.giveBack();
-			this.ofConnection = null;
+		if (this.ofConnection) {
+			connectionSlots().giveBack();
+			this.ofConnection = false;
 		}
 		release(this.largeRequest);
 		release(this.arguments);
 		release(this.item);
+		release(this.response);
 		if (this.futures == 0 && this.ofNode) {
 			this.limits.shared().giveBack();
 			this.ofNode = false;

@@ -1,13 +1,12 @@
 package io.rpcnet.internal.server.limit;
 
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import org.jspecify.annotations.Nullable;
 
-import io.rpcnet.internal.call.RpcPeer;
-import io.rpcnet.internal.memory.MemoryBudget;
+import io.rpcnet.internal.frame.FrameLimits;
 
 /**
  * Limits how many requests may be in flight, per connection and in total. Streams and
@@ -23,7 +22,7 @@ public final class RequestLimits {
 
 	private final InFlightCalls open;
 
-	private final Set<String> largeResponses = ConcurrentHashMap.newKeySet();
+	private final Map<String, Integer> largeResponses = new ConcurrentHashMap<>();
 
 	/**
 	 * Create the limits of a listener.
@@ -78,31 +77,32 @@ public final class RequestLimits {
 	 * @param oneWay as many slots again, so that one-way calls take no room from others
 	 * @param shared the slots of all connections
 	 * @param calls must be closed with the connection
-	 * @param largeResponses the routes that have had a response in fragments
+	 * @param largeResponses the recent size of responses in fragments, by route
 	 * @param followsReadiness whether the client has asked for readiness notices
 	 */
-	public record Connection(Slots own, Slots oneWay, Slots shared, ConnectionCalls calls, Set<String> largeResponses,
-			boolean followsReadiness) {
+	public record Connection(Slots own, Slots oneWay, Slots shared, ConnectionCalls calls,
+			Map<String, Integer> largeResponses, boolean followsReadiness) {
 
 		/** Return the in-flight calls of all connections. */
 		public InFlightCalls open() {
 			return this.calls.all;
 		}
 
-		// Bounded, because a director's workers may respond to any route
-		void recordLargeResponse(String route) {
-			if (this.largeResponses.size() < MAX_ROUTES) {
-				this.largeResponses.add(route);
-			}
+		/** Return the size to expect of a route's next response, or 0 if it is small. */
+		public int expectedResponse(String route) {
+			return this.largeResponses.getOrDefault(route, 0);
 		}
 
-		/**
-		 * Return whether to execute a call now, or else its response might be dropped.
-		 * @param link the way to its caller
-		 */
-		public boolean expectsRoomForResponse(String route, RpcPeer.Link link) {
-			return !this.largeResponses.contains(route)
-					|| MemoryBudget.OF_PROCESS.expectsRoomForResponse(link.unsent());
+		void recordResponse(String route, int size) {
+			int before = expectedResponse(route);
+			int expected = Math.max(size, before - (before - size) / 4);
+			if (expected <= FrameLimits.FRAGMENT_SIZE && before > 0) {
+				this.largeResponses.remove(route);
+			}
+			// Bounded, because a director's workers may respond to any route
+			else if (expected > FrameLimits.FRAGMENT_SIZE && (before > 0 || this.largeResponses.size() < MAX_ROUTES)) {
+				this.largeResponses.put(route, expected);
+			}
 		}
 
 	}

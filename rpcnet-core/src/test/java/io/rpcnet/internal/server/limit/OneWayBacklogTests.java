@@ -25,6 +25,8 @@ class OneWayBacklogTests {
 
 	private final OneWayBacklog backlog = new OneWayBacklog(() -> this.time, () -> this.time.now(TimeUnit.NANOSECONDS));
 
+	private final InFlightCalls node = new InFlightCalls();
+
 	private int started;
 
 	private long longestWait;
@@ -33,6 +35,10 @@ class OneWayBacklogTests {
 
 	private long queueEnd;
 
+	OneWayBacklogTests() {
+		this.node.setDrainTimeout(DRAIN_TIMEOUT);
+	}
+
 	private long now() {
 		return this.time.now(TimeUnit.MILLISECONDS);
 	}
@@ -40,8 +46,12 @@ class OneWayBacklogTests {
 	/** Make a call whose handler takes the given milliseconds. */
 	private Turn call(LongSupplier duration) {
 		long arrival = now();
-		Turn turn = this.backlog.enter(DRAIN_TIMEOUT.toNanos());
+		Turn turn = this.backlog.enter(this.node);
 		Runnable handler = () -> {
+			if (turn.isTooLate()) {
+				this.time.schedule(() -> turn.end(false));
+				return;
+			}
 			long millis = duration.getAsLong();
 			this.started++;
 			this.longestWait = Math.max(this.longestWait, now() - arrival);
@@ -77,6 +87,21 @@ class OneWayBacklogTests {
 		this.time.advanceTimeBy(Duration.ofMillis(10_000 * millis));
 		assertThat(this.started).isEqualTo(10_000);
 		assertThat(this.longestHandler).isLessThan(DRAIN_TIMEOUT.dividedBy(2).toMillis());
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 5, 100, 300, 500, 700, 900 })
+	void drainFinishesAllHandlersThatHaveStarted(long millis) {
+		for (int seconds : new int[] { 1, 6, 30 }) {
+			OneWayBacklogTests run = new OneWayBacklogTests();
+			run.burst(10_000, run.oneAtATime(millis));
+			run.time.advanceTimeBy(Duration.ofSeconds(seconds));
+			run.node.rejectNew();
+			run.time.advanceTimeBy(DRAIN_TIMEOUT.dividedBy(2));
+			run.node.rejectBacklog();
+			run.time.advanceTimeBy(DRAIN_TIMEOUT.dividedBy(2));
+			assertThat(run.queueEnd).as("drain after %d s", seconds).isLessThan(run.now());
+		}
 	}
 
 	@Test

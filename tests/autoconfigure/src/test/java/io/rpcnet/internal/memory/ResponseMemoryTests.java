@@ -135,6 +135,25 @@ class ResponseMemoryTests {
 		caller.call("fetch", MB, 0).block(SOON);
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	void noMoreHandlersStartThanCanRespondAtOnce(Entry entry) {
+		Caller caller = connect(entry, null);
+		caller.call("fetch", MB, 0).block(SOON);
+		await().atMost(SOON).until(() -> memory.used() == 0);
+		take(Account.EXPECTED_RESPONSES, 16 * memory.share() / 3 - MB / 2);
+		service.release = new CompletableFuture<>();
+		CompletableFuture<String> first = failure(caller.call("fetch", MB, 0)).toFuture();
+		// A slow handler keeps the room only briefly, so a busy machine may need more
+		// calls
+		String rejection = Flux.interval(Duration.ofMillis(50))
+			.flatMap((n) -> failure(caller.call("fetch", MB, 0)), Integer.MAX_VALUE)
+			.blockFirst(SOON);
+		assertThat(rejection).contains("rpcnet/no_memory");
+		service.release.complete(null);
+		assertThat(first).succeedsWithin(SOON);
+	}
+
 	@Test
 	void callThatHasWaitedForItsThreadIsCheckedAgain() {
 		Caller caller = connect(Entry.DIRECT, null);

@@ -1,6 +1,7 @@
 package io.rpcnet.internal.server.limit;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -39,6 +40,7 @@ import org.springframework.context.annotation.Import;
 import reactor.core.Disposable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
+import reactor.core.publisher.Sinks;
 
 import io.rpcnet.NodesExtension;
 import io.rpcnet.RpcContext;
@@ -205,6 +207,26 @@ class DecodedRequestsTests {
 	}
 
 	@Test
+	void largeItemCountsUntilTheNextIsRequestedAndIsNotKept() {
+		long before = reachable();
+		Sinks.Empty<byte[]> end = Sinks.empty();
+		Flux<byte[]> items = Mono.fromSupplier(() -> new byte[4 << 20]).concatWith(end.asMono());
+		CompletableFuture<Long> uploads = Flux.range(0, 8).flatMap((n) -> imports.files(items)).count().toFuture();
+		Awaitility.await().atMost(SOON).until(() -> service.begun.get() == 8);
+		assertThat(memory.used(Account.LARGE_REQUESTS)).isPositive();
+		service.release.complete(1);
+		awaitFree();
+		Awaitility.await().atMost(SOON).until(() -> reachable() - before < 16 << 20);
+		end.tryEmitEmpty();
+		assertThat(uploads).succeedsWithin(SOON);
+	}
+
+	private static long reachable() {
+		System.gc();
+		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+	}
+
+	@Test
 	void argumentThatIsNestedTooDeeplyIsInvalid() {
 		Object deep = Stream.<Object>iterate("x", List::of).skip(201).findFirst().orElseThrow();
 		assertStatus(imports.any(deep, Flux.empty()), RpcStatus.INVALID_ARGUMENT);
@@ -315,6 +337,8 @@ class DecodedRequestsTests {
 
 		Flux<Integer> sizes(Flux<List<Map<String, Integer>>> items);
 
+		Mono<Integer> files(Flux<byte[]> items);
+
 		Mono<Integer> any(Object value, Flux<Object> items);
 
 		@RpcMethod(oneway = true)
@@ -348,6 +372,10 @@ class DecodedRequestsTests {
 
 		public Mono<Integer> brief(List<Map<String, Integer>> rows) {
 			return Mono.fromFuture(future(rows));
+		}
+
+		public Mono<Integer> files(Flux<byte[]> items) {
+			return items.map((file) -> List.<Map<String, Integer>>of()).concatMap(this::brief).last();
 		}
 
 		public int raw(byte[] bytes) {
