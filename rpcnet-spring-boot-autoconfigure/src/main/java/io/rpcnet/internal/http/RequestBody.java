@@ -96,6 +96,10 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 		if (head.contentLength() > limit()) {
 			return Mono.error(tooLarge());
 		}
+		// Otherwise it would take memory from the bodies that can still be completed
+		if (head.contentLength() > SMALL && !MemoryBudget.OF_PROCESS.requests().hasRoomFor(null)) {
+			return Mono.error(noMemory());
+		}
 		synchronized (this) {
 			this.lastStep = System.nanoTime();
 			this.deadline = (remaining != null) ? this.lastStep + remaining.toNanos() : null;
@@ -165,8 +169,7 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 		if (needed > collected.length) {
 			int capacity = capacity(needed, collected.length);
 			if (!reserve(capacity)) {
-				return NotExecutedException
-					.withoutMemory("The node has no memory left for the request body: try again later.");
+				return noMemory();
 			}
 			collected = Arrays.copyOf(collected, capacity);
 			this.bytes = collected;
@@ -178,6 +181,10 @@ final class RequestBody extends BaseSubscriber<byte[]> implements StallWatch.Tra
 			this.lastStep = System.nanoTime();
 		}
 		return null;
+	}
+
+	private static RpcException noMemory() {
+		return NotExecutedException.withoutMemory("The node has no memory left for the request body: try again later.");
 	}
 
 	// Memory follows what has arrived, because a client can declare any length
