@@ -14,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAccumulator;
@@ -46,8 +47,8 @@ public final class EchoProcess {
 
 	private static final String TEXT = "x".repeat(1 << 20);
 
-	/** How long an HTTP caller waits after a rejection. */
-	private static final long RETRY_MILLIS = 100;
+	/** An HTTP caller waits up to this time after a rejection, as a typed client does. */
+	private static final long RETRY_MILLIS = 500;
 
 	private static final AtomicLong executed = new AtomicLong();
 
@@ -89,7 +90,7 @@ public final class EchoProcess {
 	private static String post(HttpClient client, HttpRequest request) throws Exception {
 		int status = client.send(request, BodyHandlers.discarding()).statusCode();
 		while (status == 429 || status == 503) {
-			Thread.sleep(RETRY_MILLIS);
+			Thread.sleep(ThreadLocalRandom.current().nextLong(RETRY_MILLIS));
 			status = client.send(request, BodyHandlers.discarding()).statusCode();
 		}
 		if (status != 200) {
@@ -119,11 +120,22 @@ public final class EchoProcess {
 		ExecutorService threads = Executors.newFixedThreadPool(callers);
 		threads.invokeAll(Collections.nCopies(callers, caller));
 		threads.shutdown();
-		return new Result(succeeded.get(), succeeded.get() * 1e9 / (System.nanoTime() - start),
+		return new Result(succeeded.get(), (System.nanoTime() - start) / 1e9,
 				TimeUnit.NANOSECONDS.toMillis(slowest.get()), failures.size(), failures.peek());
 	}
 
-	record Result(long succeeded, double perSecond, long slowestMillis, int failed, @Nullable String firstFailure) {
+	record Result(long succeeded, double seconds, long slowestMillis, int failed, @Nullable String firstFailure) {
+
+		double perSecond() {
+			return this.succeeded / this.seconds;
+		}
+
+		Result plus(Result other) {
+			return new Result(this.succeeded + other.succeeded, this.seconds + other.seconds,
+					Math.max(this.slowestMillis, other.slowestMillis), this.failed + other.failed,
+					(this.firstFailure != null) ? this.firstFailure : other.firstFailure);
+		}
+
 	}
 
 	@RpcContract(name = CONTRACT)

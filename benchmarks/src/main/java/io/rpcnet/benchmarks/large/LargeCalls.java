@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 import io.rpcnet.benchmarks.harness.Arguments;
 import io.rpcnet.benchmarks.harness.Certificates;
@@ -28,6 +29,8 @@ public final class LargeCalls extends Tool {
 	private static final List<Integer> CALLERS = List.of(48, 32, 16);
 
 	private static final int WARM_UP_SECONDS = 30;
+
+	private static final int ROUNDS = 3;
 
 	/** The part of the rate with the fewest callers that the most must reach. */
 	private static final double LEAST_RATE = 0.8;
@@ -55,7 +58,7 @@ public final class LargeCalls extends Tool {
 		super("large-calls");
 		this.entries = given.some("--only", Entry.values());
 		this.collectors = given.some("--gc", Collector.values());
-		this.seconds = given.number("--seconds", 600, 10);
+		this.seconds = given.number("--seconds", 600, 4);
 		this.classPaths = Path.of(given.text("--class-paths", "benchmarks/class-paths"));
 		this.json = Path.of(given.text("--json", "large-calls.json"));
 	}
@@ -95,13 +98,16 @@ public final class LargeCalls extends Tool {
 						(entry == Entry.HTTP) ? url(worker) : member((director != null) ? director : worker))) {
 			load(caller, CALLERS.get(0), WARM_UP_SECONDS);
 			worker.ask("executed", Long.class);
-			List<Row> loads = new ArrayList<>();
-			for (int callers : CALLERS) {
-				Result result = load(caller, callers, this.seconds);
-				loads.add(0, new Row(collector, entry, callers, result,
-						worker.ask("executed", Long.class) - result.succeeded()));
+			Map<Integer, Row> loads = new TreeMap<>();
+			for (int round = 0; round < ROUNDS; round++) {
+				for (int callers : CALLERS) {
+					Result result = load(caller, callers, this.seconds);
+					long lost = worker.ask("executed", Long.class) - result.succeeded();
+					loads.merge(callers, new Row(collector, entry, callers, result, lost), Row::plus);
+				}
 			}
-			loads.forEach((row) -> report(row, row.result().perSecond() / loads.get(0).result().perSecond()));
+			double fewest = loads.values().iterator().next().result().perSecond();
+			loads.values().forEach((row) -> report(row, row.result().perSecond() / fewest));
 		}
 	}
 
@@ -177,6 +183,12 @@ public final class LargeCalls extends Tool {
 	 * @param lost the executed calls whose callers have no response
 	 */
 	record Row(Collector collector, Entry entry, int callers, Result result, long lost) {
+
+		Row plus(Row other) {
+			return new Row(this.collector, this.entry, this.callers, this.result.plus(other.result),
+					this.lost + other.lost);
+		}
+
 	}
 
 }
